@@ -61,6 +61,7 @@ done
 
 copy_tree "$root/resource-agents/ocf/quorate" "$new/lib/ocf/resource.d/quorate"
 copy_tree "$root/resource-agents/helpers" "$new/lib/helpers"
+copy_tree "$root/resource-agents/alerts" "$new/lib/alerts"
 copy_tree "$root/resource-agents/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
 copy_tree "$root/docs" "$new/docs"

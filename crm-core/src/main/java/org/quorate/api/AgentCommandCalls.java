@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import org.quorate.state.Access.Right;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
@@ -42,17 +43,19 @@ final class AgentCommandCalls {
                 body.texts("environment"), body.texts("files"));
         var origin = new Origin(call.caller().user(), control.view().node().value(), invocation.command());
         try {
+            call.caller().require(Right.READ);
             for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
                 var state = LocalClusters.shown(control);
+                var seen = call.caller().has(Right.ADMIN) ? state : Masking.of(state);
                 var now = clock.instant();
-                var step = Tools.run(invocation, LocalClusters.of(control, state, now),
+                var step = Tools.run(invocation, LocalClusters.of(control, seen, now),
                         LocalClusters.around(control, call, now));
                 if (!(step instanceof ToolStep.Edits(var edits, _)) || edits.isEmpty()
                         || means.edits().commit(state.cib(),
-                                new EditCalls.Change(UUID.randomUUID().toString(),
+                                new EditCalls.Change(call.caller(), UUID.randomUUID().toString(),
                                         edits, origin, "requested with "
                                                 + invocation.command())) == EditCalls.Effect.TAKEN) {
-                    return reply(done(step));
+                    return reply(done(call.caller(), step));
                 }
             }
             return reply(Tools.failed(invocation, CrmExit.OLD,
@@ -63,7 +66,7 @@ final class AgentCommandCalls {
     }
 
     /** Commits the step's change and returns the step. */
-    private ToolStep done(ToolStep step) throws InterruptedException {
+    private ToolStep done(Caller caller, ToolStep step) throws InterruptedException {
         switch (step) {
             case ToolStep.Says _,ToolStep.Edits _ -> {
                 // nothing is left to commit
@@ -71,17 +74,18 @@ final class AgentCommandCalls {
             case ToolStep.Reads _,ToolStep.Writes _,ToolStep.WritesFirst _ -> {
                 // the caller reads and writes files
             }
-            case ToolStep.Submits(var change, _) -> submit(change.command(UUID.randomUUID().toString()));
-            case ToolStep.Attributes attributes -> submit(attributes(attributes));
-            case ToolStep.Fences fences -> fence(fences);
-            case ToolStep.Settles settles -> settle(settles);
+            case ToolStep.Submits(var change, _) ->
+                submit(caller, change.command(UUID.randomUUID().toString()));
+            case ToolStep.Attributes attributes -> submit(caller, attributes(attributes));
+            case ToolStep.Fences fences -> fence(caller, fences);
+            case ToolStep.Settles settles -> settle(caller, settles);
         }
         return step;
     }
 
-    private void settle(ToolStep.Settles settles) throws InterruptedException {
+    private void settle(Caller caller, ToolStep.Settles settles) throws InterruptedException {
         if (settles.change().isPresent()) {
-            submit(settles.change().get().command(UUID.randomUUID().toString()));
+            submit(caller, settles.change().get().command(UUID.randomUUID().toString()));
         }
         if (!means.waiting().watch().until(() -> ClusterSnapshot.of(control).isSettled(), settles.limit())) {
             throw new CallRefusal(Reply.UNSURE, "",
@@ -91,9 +95,9 @@ final class AgentCommandCalls {
     }
 
     /** Marks the node so that the DC fences it. The mark ends with the node's incarnation. */
-    private void fence(ToolStep.Fences fences) throws InterruptedException {
+    private void fence(Caller caller, ToolStep.Fences fences) throws InterruptedException {
         var target = fences.target();
-        submit(attributes(
+        submit(caller, attributes(
                 new ToolStep.Attributes(target, new TreeMap<>(Map.of("terminate", "true")), Duration.ZERO,
                         fences.then())));
         if (!means.waiting().watch().until(() -> isFenced(target), fences.limit())) {
@@ -115,11 +119,11 @@ final class AgentCommandCalls {
                 clock.instant());
     }
 
-    private void submit(Command command) throws InterruptedException {
+    private void submit(Caller caller, Command command) throws InterruptedException {
         if (!control.view().quorum().isQuorate()) {
             throw new CallRefusal(Reply.UNAVAILABLE, "", "this node is cut off from the majority");
         }
-        means.waiting().submitting().submit(command);
+        means.waiting().submitting().submit(caller, command);
     }
 
     private static ToolStep.Says refused(Invocation call, Reply reply) {
@@ -128,6 +132,7 @@ final class AgentCommandCalls {
         var exit = switch (reply.status()) {
             case Reply.INVALID -> CrmExit.CONFIG;
             case Reply.UNAVAILABLE -> CrmExit.QUORUM;
+            case Reply.FORBIDDEN -> CrmExit.INSUFFICIENT_PRIV;
             case Reply.UNSURE -> CrmExit.TIMEOUT;
             default -> CrmExit.ERROR;
         };

@@ -2,6 +2,7 @@ package org.quorate.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.cib.Element;
 import org.quorate.codec.CibXPath;
 import org.quorate.codec.CibXml;
@@ -26,6 +27,15 @@ public final class AgentXml implements Xml {
             return CibXPath.select(root, xpath);
         } catch (CodecException e) {
             throw new Unreadable(e.what());
+        }
+    }
+
+    /** As a {@link org.quorate.access.Selector}. */
+    static Optional<List<List<Integer>>> selected(Element root, String xpath) {
+        try {
+            return Optional.of(CibXPath.select(root, xpath));
+        } catch (CodecException e) {
+            return Optional.empty();
         }
     }
 }

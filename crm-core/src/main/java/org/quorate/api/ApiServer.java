@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -15,7 +14,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import org.quorate.model.Problem;
+import org.quorate.membership.HostPort;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,10 +85,10 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void serve(SocketChannel channel) {
-        var connection = new ServerConnection(channel);
+        var connection = new ServerConnection(channel, channel, channel);
 
         var caller = callers.of(channel);
-        if (!caller.mayCall()) {
+        if (!callers.admits(caller)) {
             LOG.warn("refused a call of the API user={}", caller.user());
             refuse(connection, Reply.problem(Reply.FORBIDDEN, "", "user " + caller.user()
                     + " may not call this API; " + callers.allowed() + " may"));
@@ -103,7 +102,18 @@ public final class ApiServer implements AutoCloseable {
         open.add(connection);
         Thread.ofVirtual().name("api").start(() -> {
             try (connection) {
-                connection.serve(request -> answer(new Call(caller, request)));
+                connection.serve(new ServerConnection.Handler() {
+
+                    @Override
+                    public Response answer(HttpRequest request) {
+                        return Response.of(routes.answer(caller::caller, request));
+                    }
+
+                    @Override
+                    public boolean takesBodyWith(String token) {
+                        return true;
+                    }
+                });
             } finally {
                 open.remove(connection);
             }
@@ -140,19 +150,9 @@ public final class ApiServer implements AutoCloseable {
         });
     }
 
-    private Reply answer(Call call) {
-        try {
-            return routes.answer(call);
-        } catch (CallRefusal refusal) {
-            return refusal.reply();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Reply.problem(Reply.UNAVAILABLE, "", "the daemon is shutting down");
-        } catch (RuntimeException e) {
-            LOG.error("a call of the API failed path={}", call.request().path(), e);
-            return new Reply(Reply.FAULT, Reply.problems(List.of(new Problem("",
-                    "internal error in the daemon; see its log"))));
-        }
+    /** Offers the same calls, and the page, over TLS. */
+    public TcpPort offer(HostPort address, TlsServer.Identity identity) throws IOException {
+        return TlsServer.start(address, identity, routes);
     }
 
     private void closeIdle() {

@@ -1,14 +1,33 @@
 package org.quorate.api;
 
-/** The user at the other end of a connection, as reported by the kernel. */
-record Caller(String user, Right right) {
+import org.quorate.access.Rights;
+import org.quorate.model.EnumWords;
+import org.quorate.state.Access.Right;
 
-    /** The caller's permissions. */
-    enum Right {
-        EVERYTHING, NOTHING
+/**
+ * Who makes a call.
+ *
+ * @param user a user of this machine, or {@code token:NAME}
+ */
+record Caller(String user, Rights rights) {
+
+    boolean has(Right right) {
+        return rights.right().includes(right);
     }
 
-    boolean mayCall() {
-        return right == Right.EVERYTHING;
+    /** The refusal of something that the caller may not do. */
+    CallRefusal refusal(String why) {
+        return new CallRefusal(Reply.FORBIDDEN, "",
+                (user.startsWith(Tokens.USER) ? "" : "user ") + user + " " + why + "; see docs/access.md");
+    }
+
+    void require(Right right) {
+        if (!has(right)) {
+            throw refusal(has(Right.READ)
+                    ? "has the right " + EnumWords.word(rights.right()) + ", and this "
+                            + "needs " + EnumWords.word(right)
+                    : "has no right: with enable-acl=true that takes an acl_target or acl_group with a role "
+                            + "that reads the cib");
+        }
     }
 }

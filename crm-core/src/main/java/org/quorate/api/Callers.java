@@ -5,8 +5,14 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import jdk.net.ExtendedSocketOptions;
-import org.quorate.api.Caller.Right;
+import org.quorate.access.Acls;
+import org.quorate.access.Rights;
+import org.quorate.state.Access.Right;
+import org.quorate.state.ClusterState;
 
 /** Identifies callers by the peer credentials of their connections (SO_PEERCRED, unix(7)). */
 final class Callers {
@@ -32,34 +38,53 @@ final class Callers {
         return "root" + (self.equals("root") ? "" : ", " + self) + " and members of group " + group;
     }
 
-    Caller of(SocketChannel channel) {
+    /**
+     * The user at the other end of a connection.
+     *
+     * @param isTrusted whether ACLs do not apply to it
+     */
+    record Peer(String user, Set<String> groups, boolean isTrusted) {
+
+        /** Its rights follow the configuration, also within a connection. */
+        Caller caller(ClusterState state) {
+            return new Caller(user, isTrusted || !Acls.areEnforced(state)
+                    ? Rights.of(Right.ADMIN)
+                    : new Acls(state.configuration(), AgentXml::selected).of(user, groups)
+                            .orElse(Rights.of(Right.NONE)));
+        }
+    }
+
+    Peer of(SocketChannel channel) {
         try {
             var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
             return of(peer.user().getName(), peer.group().getName());
         } catch (IOException e) {
-            return new Caller("(unknown)", Right.NOTHING);
+            return new Peer("(unknown)", Set.of(), false);
         }
     }
 
-    Caller of(String user, String primaryGroup) {
-        boolean may = user.equals("root") || user.equals("0") || user.equals(self)
-                || primaryGroup.equals(group)
-                || isListed(user);
-        return new Caller(user, may ? Right.EVERYTHING : Right.NOTHING);
+    Peer of(String user, String primaryGroup) {
+        return user.equals("root") || user.equals("0") || user.equals(self)
+                ? new Peer(user, Set.of(), true)
+                : new Peer(user, groupsOf(user, primaryGroup), false);
     }
 
-    /** Whether the user is in the group. The group is read for each call, because it may have changed. */
-    private boolean isListed(String user) {
+    boolean admits(Peer peer) {
+        return peer.isTrusted() || peer.groups().contains(group);
+    }
+
+    /** The file is read for each connection, because it may have changed. */
+    private Set<String> groupsOf(String user, String primary) {
         try {
-            for (var line : Files.readAllLines(groups)) {
-                var fields = line.split(":", -1);
-                if (fields.length == 4 && fields[0].equals(group)) {
-                    return List.of(fields[3].split(",")).contains(user);
-                }
-            }
-            return false;
+            return Stream
+                    .concat(Stream.of(primary),
+                            Files.readAllLines(groups).stream().map(line -> line.split(":", -1))
+                                    .filter(fields -> fields.length == 4
+                                            && List.of(fields[3].split(",", -1)).contains(user))
+                                    .map(fields -> fields[0]))
+                    .collect(Collectors.toSet());
         } catch (IOException e) {
-            return false;
+            return Set.of(primary);
         }
     }
 }

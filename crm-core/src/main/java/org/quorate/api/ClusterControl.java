@@ -70,8 +70,16 @@ public interface ClusterControl extends ClusterView {
     /** Whether a node is known to have applied the log up to this entry. */
     boolean hasApplied(NodeName node, long index);
 
-    /** Submits a command to the log. A retry with the same key has no further effect. */
-    CompletionStage<Answer> submit(Command command, Duration limit);
+    /**
+     * Submits a command to the log. A retry with the same key has no further effect.
+     *
+     * @param author who has asked for it, for the history; empty for the daemon
+     */
+    CompletionStage<Answer> submit(Command command, String author, Duration limit);
+
+    default CompletionStage<Answer> submit(Command command, Duration limit) {
+        return submit(command, "", limit);
+    }
 
     /**
      * Completes with {@link LocalView#revision} as soon as that differs from {@code revision}, or at the

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.Failovers;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
@@ -30,8 +31,16 @@ public interface ClusterHistory {
     /** The state right after a log entry; empty if that is not kept. */
     Optional<PastState> stateAfter(long index) throws IOException;
 
-    /** How long the last successful run of this task of this resource took, on any node. Does not wait. */
-    Optional<Duration> lastDuration(Work.Run run);
+    /**
+     * How long this task of this resource, or this fence device, took when it last succeeded. Does not wait.
+     */
+    Optional<Duration> lastDuration(Work work);
+
+    /** The recent failovers. Does not wait. */
+    Failovers.Tally failovers();
+
+    /** Queues an event that only this node knows. Does not wait. */
+    void recordLocal(HistoryEvent event);
 
     /** Why nothing can be recorded at the moment. Does not wait. */
     Optional<String> trouble();

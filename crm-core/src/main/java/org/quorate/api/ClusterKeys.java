@@ -2,8 +2,11 @@ package org.quorate.api;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import org.quorate.membership.NodeName;
+import org.quorate.metrics.Metrics;
+import org.quorate.state.Access;
 
 /** The keys of the cluster, for the API. */
 public interface ClusterKeys {
@@ -24,6 +27,12 @@ public interface ClusterKeys {
 
     /** Changes all keys, which blocks for up to half a minute. The message of a failure says what to do. */
     Rotated rotate(Arbiters restricting) throws IOException;
+
+    /** Makes a CA for the TLS ports of the API. */
+    Access.Authority newAuthority();
+
+    /** This node's certificate; empty with {@code security=insecure}. */
+    Optional<Metrics.Validity> certificate();
 
     /** 0 while the keys are those of the set-up. */
     int generation();

@@ -1,5 +1,6 @@
 package org.quorate.api;
 
+import org.quorate.state.Access.Right;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +10,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.TermsChanges;
 
-/** Submits commands to the log and waits for their outcome. */
+/** Submits the commands of callers to the log, if they have the right, and waits for their outcome. */
 final class CommandSubmitter {
 
     /** After this time the outcome is reported as unknown. */
@@ -39,8 +40,8 @@ final class CommandSubmitter {
     }
 
     /** Throws {@link CallRefusal} if the command had no effect or its outcome is unknown. */
-    Effect submit(Command command) throws InterruptedException {
-        return switch (said(command)) {
+    Effect submit(Caller caller, Command command) throws InterruptedException {
+        return switch (said(caller, command)) {
             case Outcome.Accepted(var index) -> new Effect.At(index);
             case Outcome.Duplicate() -> new Effect.Before();
             case Outcome.Refused(var problems) -> throw new CallRefusal(Reply.CONFLICT, problems);
@@ -52,8 +53,9 @@ final class CommandSubmitter {
      * changes the terms of owners, as maintenance does, they have confirmed that too, or are lost.
      * Throws {@link CallRefusal} if the command was not agreed or its outcome is unknown.
      */
-    Outcome said(Command command) throws InterruptedException {
-        var outcome = agreed(command);
+    Outcome said(Caller caller, Command command) throws InterruptedException {
+        check(caller, command);
+        var outcome = agreed(caller, command);
         if (outcome instanceof Outcome.Accepted(var index)) {
             new Watch(control).until(() -> control.state().position().index() >= index, CATCH_UP);
             new Watch(control).until(() -> TermsChanges.awaited(control.state(), index).isEmpty(),
@@ -62,8 +64,20 @@ final class CommandSubmitter {
         return outcome;
     }
 
-    private Outcome agreed(Command command) throws InterruptedException {
-        return switch (answer(command)) {
+    /** An edit names the version that it is for, so the log refuses it if this check has seen another. */
+    void check(Caller caller, Command command) {
+        var cib = control.state().cib();
+        if (!caller.has(Right.ADMIN) && command instanceof Command.EditConfiguration edit
+                && edit.baseVersion() != cib.version()) {
+            throw new CallRefusal(Reply.CONFLICT, "configuration", "it has just changed; try again");
+        }
+        caller.rights().objection(cib.current(), command, AgentXml::selected).ifPresent(why -> {
+            throw caller.refusal(why);
+        });
+    }
+
+    private Outcome agreed(Caller caller, Command command) throws InterruptedException {
+        return switch (answer(command, Audit.author(control, caller))) {
             case Answer.Said(var outcome) -> outcome;
             case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
                     "the cluster did not commit the request, nothing changed: " + cause(why));
@@ -80,9 +94,10 @@ final class CommandSubmitter {
                 : "this node has no quorum; see crm status, and try again when it has, or on a node that has";
     }
 
-    private Answer answer(Command command) throws InterruptedException {
+    private Answer answer(Command command, String author) throws InterruptedException {
         try {
-            return control.submit(command, LIMIT).toCompletableFuture().get(LIMIT.plus(SLACK).toMillis(),
+            return control.submit(command, author, LIMIT).toCompletableFuture().get(
+                    LIMIT.plus(SLACK).toMillis(),
                     TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             return new Answer.Unsure("no answer within " + LIMIT.plus(SLACK).toSeconds() + " s");
@@ -90,8 +105,8 @@ final class CommandSubmitter {
     }
 
     /** The reply of a call that only commits. */
-    Reply committed(Command command) throws InterruptedException {
-        return Reply.ok(fields(submit(command)));
+    Reply committed(Caller caller, Command command) throws InterruptedException {
+        return Reply.ok(fields(submit(caller, command)));
     }
 
     static org.quorate.codec.Json.Fields fields(Effect effect) {

@@ -5,8 +5,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.access.Acls;
 import org.quorate.api.EditValidation.Risks;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
@@ -20,8 +22,11 @@ import org.quorate.model.Limits;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
+import org.quorate.state.Access;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.FeatureLevel;
+import org.quorate.state.Graces;
 import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
 import org.quorate.state.SameParameters;
@@ -65,13 +70,13 @@ final class EditCalls {
                         control.state().cib().version()));
             }
             var cib = control.state().cib();
-            var judged = examine(cib, base, edits, risks(body));
             // The command carries the validated version, so that exactly what was validated is committed.
             var command = new Command.EditConfiguration(key, clock.instant(), origin,
                     Printable
                             .text(Limits.shortened(Secrets.inText(body.text("message", "")), Limits.MESSAGE)),
                     cib.version(), edits);
-            switch (submitting.said(command)) {
+            var judged = examine(cib, base, edits, risks(body));
+            switch (said(call.caller(), cib, command)) {
                 case Outcome.Accepted(var index) -> {
                     return accepted(cib, index, judged.warnings());
                 }
@@ -85,6 +90,22 @@ final class EditCalls {
                 }
             }
         }
+    }
+
+    /** Turning ACLs on confirms them, except on an upgraded cluster that can still go back. */
+    private Outcome said(Caller caller, VersionedConfiguration cib, Command.EditConfiguration edit)
+            throws InterruptedException {
+        var state = control.state();
+        if (!Acls.areWanted(cib.current()) && !cib.access().isAclConfirmed()
+                && (state.hasGraces() || Graces.isNew(state))
+                && FeatureLevel.of(state) >= FeatureLevel.ACCESS
+                && ConfigurationEdits.apply(cib.current(),
+                        edit.edits()) instanceof EditResult.Edited(var after)
+                && Acls.areWanted(after)) {
+            submitting.submit(caller, new Command.ChangeAccess(UUID.randomUUID().toString(),
+                    new Access.ConfirmAcl(), edit.at()));
+        }
+        return submitting.said(caller, edit);
     }
 
     private Reply accepted(VersionedConfiguration before, long index, List<Problem> found)
@@ -123,7 +144,7 @@ final class EditCalls {
     }
 
     /** Edits that the daemon generates itself, with their origin and commit message. */
-    record Change(String key, List<ConfigurationEdit> edits, Origin origin, String message) {
+    record Change(Caller caller, String key, List<ConfigurationEdit> edits, Origin origin, String message) {
 
         Change {
             edits = List.copyOf(edits);
@@ -148,7 +169,7 @@ final class EditCalls {
                         : cib.current();
         var command = new Command.EditConfiguration(change.key(), clock.instant(), change.origin(),
                 change.message(), cib.version(), change.edits(), same.apply(after));
-        if (submitting.said(command) instanceof Outcome.Refused(var problems)) {
+        if (said(change.caller(), cib, command) instanceof Outcome.Refused(var problems)) {
             if (hasMovedOn(cib.version())) {
                 return Effect.NOT_TAKEN;
             }
@@ -194,6 +215,10 @@ final class EditCalls {
 
     Reply verify(Call call) {
         var body = call.body("v", "edits", "configuration", "force", "everywhere");
+        if (body.flag("everywhere", false) && (body.has("edits") || body.has("configuration"))) {
+            // The agents would get the caller's parameters, as root.
+            call.caller().require(Access.Right.ADMIN);
+        }
         var current = control.state().configuration();
         EditValidation.Findings judged;
         if (body.has("configuration")) {

@@ -64,6 +64,7 @@ final class EditValidation {
         var warnings = new ArrayList<>(Validation.warnings(after, members));
         warnings.removeAll(new HashSet<>(Validation.unknownNodes(before, members)));
         warnings.addAll(LiveLimits.warnings(after));
+        warnings.addAll(added(before, after, AccessCalls::warnings));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
         warnings.addAll(added(before, after, TiedSets::warnings));
         warnings.addAll(

@@ -17,10 +17,16 @@ import org.quorate.codec.HistoryJson;
 import org.quorate.codec.Json;
 import org.quorate.history.ActionWords;
 import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.PastState;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.Printer;
+import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
 import org.quorate.pacemaker.LiveCib;
+import org.quorate.state.VersionedConfiguration;
 
 /** The API calls that read the history. They need no quorum. */
 final class HistoryCalls {
@@ -43,11 +49,12 @@ final class HistoryCalls {
     }
 
     void addTo(Routes routes) {
+        routes.get("/v1/history/fencings", call -> turn.answer(() -> fencings(call)));
         Map.<String, Reading>of("changes", this::changes, "version", this::version, "events", this::events,
                 "incidents", this::incidents, "status", this::status, "cib", this::cib, "why", this::why,
-                "graph", this::graph, "node-states", this::nodeStates)
+                "graph", this::graph, "node-states", this::nodeStates, "diff", this::diff)
                 .forEach(
-                        (name, read) -> routes.put("GET", "/v1/history/" + name,
+                        (name, read) -> routes.get("/v1/history/" + name,
                                 call -> turn.answer(() -> read.answer(call))));
     }
 
@@ -71,21 +78,39 @@ final class HistoryCalls {
     }
 
     private Reply version(Call call) throws IOException {
+        long number = versionNumber(call);
+        return configuration(number, content(present.state().cib(), history, number));
+    }
+
+    /** What a commit has changed, as {@code crm changes show} prints it. */
+    private Reply diff(Call call) throws IOException {
+        long number = versionNumber(call);
+        var cib = present.state().cib();
+        var after = content(cib, history, number);
+        return Reply.ok(Reply.fields().put("version", number).put("diff",
+                Json.texts(TextDiff.objects(new Printer(AgentKnowledge.NONE),
+                        content(cib, history, Math.max(0, number - 1)), after))));
+    }
+
+    private long versionNumber(Call call) {
         call.onlyQuery("number");
         if (call.query("number").isEmpty()) {
             throw new CodecException("the query names no version: ?number=12", "number");
         }
-        long number = query(call).number("number");
-        var cib = present.state().cib();
+        return query(call).number("number");
+    }
+
+    static Configuration content(VersionedConfiguration cib, ClusterHistory history, long number)
+            throws IOException {
         if (number > cib.version()) {
             throw missing("there is no version " + number + "; the newest is " + cib.version());
         }
         var content = number == cib.version()
                 ? Optional.of(cib.current())
                 : number == 0 ? Optional.of(Configuration.EMPTY) : history.configuration(number);
-        return configuration(number, content.orElseThrow(() -> missing("version " + number
+        return content.orElseThrow(() -> missing("version " + number
                 + " has no content on this node: it was committed under a release that kept none, or while"
-                + " this node was away, or it is too old")));
+                + " this node was away, or it is too old"));
     }
 
     private static Reply configuration(long version, Configuration content) {
@@ -96,6 +121,21 @@ final class HistoryCalls {
     private Reply events(Call call) {
         call.onlyQuery("since", "until", "resource", "node", "kind", "transition", "detail");
         return Reply.ok(Reply.fields().putAll(query(call).events()));
+    }
+
+    /** When each fence device last turned each node off. */
+    private Reply fencings(Call call) throws IOException {
+        call.onlyQuery();
+        var last = new TreeMap<String, HistoryEvent>();
+        history.events(Instant.MIN, event -> {
+            if (event.kind() == Kind.RESULT && !event.fact(Fact.DEVICE).isEmpty()
+                    && event.fact(Fact.OPERATION).equals("fence")) {
+                last.put(event.fact(Fact.DEVICE) + " " + event.node(), event);
+            }
+        });
+        return Reply.ok(Reply.fields().put("fencings",
+                Json.list(last.values(), event -> Json.object().put("device", event.fact(Fact.DEVICE))
+                        .put("target", event.node()).put("at", event.at().toString()).done())));
     }
 
     private Reply incidents(Call call) {

@@ -6,18 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A received request with its complete body. */
+/**
+ * A received request with its complete body.
+ *
+ * @param token from {@code Authorization: Bearer}; or empty
+ */
 @SuppressWarnings("ArrayRecordComponent") // the body is read once and never compared
 record HttpRequest(String method, String path, TreeMap<String, List<String>> query, byte[] body,
-        After after) {
-
-    /** What happens to the connection after the reply. */
-    enum After {
-        KEEP, CLOSE
-    }
+        String token) {
 
     /** Splits {@code /v1/why?resource=web}; throws IllegalArgumentException for a bad escape. */
-    static HttpRequest of(String method, String target, byte[] body, After after) {
+    static HttpRequest of(String method, String written, byte[] body, String token) {
+        // A request may name the scheme and the host too (RFC 9112, 3.2.2).
+        var target = written.replaceFirst("^https?://[^/]*", "");
         int mark = target.indexOf('?');
         var query = new TreeMap<String, List<String>>();
         if (mark >= 0) {
@@ -30,7 +31,7 @@ record HttpRequest(String method, String path, TreeMap<String, List<String>> que
         }
         query.remove("");
         return new HttpRequest(method, decoded(mark < 0 ? target : target.substring(0, mark)), query, body,
-                after);
+                token);
     }
 
     private static String decoded(String text) {

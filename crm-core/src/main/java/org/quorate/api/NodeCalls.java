@@ -39,8 +39,9 @@ final class NodeCalls {
         body.field("values");
         ControlCharacters.refuseInNames(body.texts("values").keySet());
         Oversized.refuseAttributes(control.state(), node, body.texts("values"));
-        return submitting.committed(new Command.SetAttributes(Call.key(body), node, body.texts("values"),
-                clock.instant()));
+        return submitting.committed(call.caller(),
+                new Command.SetAttributes(Call.key(body), node, body.texts("values"),
+                        clock.instant()));
     }
 
     Reply confirmDead(Call call) throws InterruptedException {
@@ -51,7 +52,7 @@ final class NodeCalls {
                 ? new Incarnation(body.amount("incarnation"))
                 : snapshot.incarnation(node);
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
-        return submitting.committed(
+        return submitting.committed(call.caller(),
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));
     }
 
@@ -64,7 +65,7 @@ final class NodeCalls {
                     "runs a version without graces; upgrade and start it, or remove it, and try again"))
                     .toList());
         }
-        return submitting.committed(new Command.TurnOnGraces(clock.instant()));
+        return submitting.committed(call.caller(), new Command.TurnOnGraces(clock.instant()));
     }
 
     Reply stop(Call call) throws InterruptedException {
@@ -75,6 +76,7 @@ final class NodeCalls {
         var said = why.isEmpty()
                 ? "asked by " + call.caller().user()
                 : why + " (" + call.caller().user() + ")";
+        Audit.record(control, call, "this node is asked to leave");
         return departed(control.leave(said, limit), limit);
     }
 
@@ -82,6 +84,7 @@ final class NodeCalls {
     Reply restart(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "wait");
         var limit = Call.wait(body, "wait", STOP_LIMIT);
+        Audit.record(control, call, "this daemon is asked to restart");
         return departed(control.restart(limit), limit);
     }
 

@@ -12,6 +12,9 @@ import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
+import org.quorate.drawing.ConfigurationGraph;
+import org.quorate.drawing.PlanGraph;
+import org.quorate.drawing.Sketch;
 import org.quorate.history.ActionWords;
 import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
@@ -22,6 +25,8 @@ final class QueryCalls {
 
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(30);
     private static final Duration WAIT_LIMIT = Duration.ofSeconds(60);
+
+    private static final int MOST_BOXES = 300;
 
     private final ClusterControl control;
     private final InstantSource clock;
@@ -63,6 +68,26 @@ final class QueryCalls {
                 .put("user", change.origin().user()).put("node", change.origin().node())
                 .put("client", change.origin().client()).put("message", change.message())
                 .put("edits", change.edits().size()).done();
+    }
+
+    /** The graph of {@code crm configure graph}, laid out. */
+    Reply graph(Call call) {
+        call.onlyQuery();
+        var configuration = control.state().configuration();
+        if (configuration.resources().size() + configuration.constraints().size() > MOST_BOXES) {
+            throw new CallRefusal(Reply.CONFLICT, "graph", "is drawn for at "
+                    + "most " + MOST_BOXES + " resources and constraints; use: crm configure graph");
+        }
+        var sketch = Sketch.of(ConfigurationGraph.of(configuration));
+        return Reply.ok(Reply.fields().put("size", point(sketch.size()))
+                .put("boxes", list(sketch.boxes(), placed -> object().put("label", placed.box().label())
+                        .put("dashed", placed.box().kind() == PlanGraph.Kind.POINT)
+                        .put("corner", point(placed.corner())).put("size", point(placed.size())).done()))
+                .put("edges", list(sketch.lines(), line -> list(line, QueryCalls::point))));
+    }
+
+    private static Json point(Sketch.Point point) {
+        return list(List.of(point.x(), point.y()), value -> Json.of(Math.round(value)));
     }
 
     Reply why(Call call) {

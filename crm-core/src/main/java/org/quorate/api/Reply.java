@@ -10,6 +10,7 @@ record Reply(int status, Json.Obj body) {
 
     static final int OK = 200;
     static final int MALFORMED = 400;
+    static final int UNAUTHORIZED = 401;
     static final int FORBIDDEN = 403;
     static final int NOT_FOUND = 404;
     static final int WRONG_METHOD = 405;
@@ -41,6 +42,7 @@ record Reply(int status, Json.Obj body) {
         return switch (status) {
             case OK -> "OK";
             case MALFORMED -> "Bad Request";
+            case UNAUTHORIZED -> "Unauthorized";
             case FORBIDDEN -> "Forbidden";
             case NOT_FOUND -> "Not Found";
             case WRONG_METHOD -> "Method Not Allowed";

@@ -52,12 +52,8 @@ final class ResourceCalls {
                     List.of(id + " runs on " + to + " already"), began).put("to", to.value()));
         }
         var asked = new Command.MoveResource(Call.key(body), id, to, until, at);
-        var obstacles = control.moveObstacles(asked);
-        if (!obstacles.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT, "resource " + id,
-                    "it would not move to " + to + ": " + String.join("; ", obstacles));
-        }
-        var effect = submitting.submit(asked);
+        refuseObstacles(control, asked);
+        var effect = submitting.submit(call.caller(), asked);
         if (wait.isZero()) {
             return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began)
                     .put("to", to.value()));
@@ -69,6 +65,14 @@ final class ResourceCalls {
         var says = hasMoved ? List.of(id + " runs on " + to) : troubles(after, id);
         return Reply
                 .ok(endedFields(CommandSubmitter.fields(effect), id, how, says, began).put("to", to.value()));
+    }
+
+    static void refuseObstacles(ClusterControl control, Command.MoveResource move) {
+        var obstacles = control.moveObstacles(move);
+        if (!obstacles.isEmpty()) {
+            throw new CallRefusal(Reply.CONFLICT, "resource " + move.resource(), "it would not move "
+                    + "to " + move.to() + ": " + String.join("; ", obstacles));
+        }
     }
 
     private static Json.Fields endedFields(Json.Fields fields, ResourceId id, String how, List<String> says,
@@ -149,7 +153,8 @@ final class ResourceCalls {
         if (!before.state().keys().holds(body.text("key", ""))) {
             RequestPreconditions.toRestart(before, id);
         }
-        var effect = submitting.submit(new Command.RestartResource(Call.key(body), id, clock.instant()));
+        var effect = submitting.submit(call.caller(),
+                new Command.RestartResource(Call.key(body), id, clock.instant()));
         if (wait.isZero()) {
             return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began));
         }
@@ -168,7 +173,8 @@ final class ResourceCalls {
     Reply clear(Call call) throws InterruptedException {
         var body = call.body("v", "key", "resource", "client");
         var id = ClusterSnapshot.of(control).known(body.text("resource"));
-        return submitting.committed(new Command.ClearRequests(Call.key(body), id, clock.instant()));
+        return submitting.committed(call.caller(),
+                new Command.ClearRequests(Call.key(body), id, clock.instant()));
     }
 
     Reply failcount(Call call) throws InterruptedException {
@@ -183,8 +189,8 @@ final class ResourceCalls {
         if (count < 0 || count > Failures.INFINITY) {
             throw new CallRefusal(Reply.MALFORMED, "count", "must be from 0 to " + Failures.INFINITY);
         }
-        return submitting
-                .committed(new Command.SetFailcount(Call.key(body), snapshot.known(body.text("resource")),
+        return submitting.committed(call.caller(),
+                new Command.SetFailcount(Call.key(body), snapshot.known(body.text("resource")),
                         snapshot.knownNode(body.text("node")), body.text("operation", ""), (int) count,
                         clock.instant()));
     }
@@ -197,8 +203,8 @@ final class ResourceCalls {
         var resources = named.isEmpty() ? List.copyOf(snapshot.state().resources().keySet()) : named;
         var what = body.field("what").word(Command.What.class);
         var wait = Call.wait(body, "wait", NO_WAIT);
-        var effect = submitting
-                .submit(new Command.Forget(Call.key(body), what, resources, nodes, clock.instant()));
+        var effect = submitting.submit(call.caller(),
+                new Command.Forget(Call.key(body), what, resources, nodes, clock.instant()));
         if (wait.isZero()) {
             return Reply.ok(
                     CommandSubmitter.fields(effect).put("ended", "accepted").put("says",

@@ -12,6 +12,7 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.Printable;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
@@ -72,10 +73,12 @@ final class ResourceStatusLines {
 
     private ResourceLine primitive(Resource.Primitive primitive) {
         var id = primitive.id();
-        boolean maintenance = snapshot.isOn(id, "maintenance", "false")
+        var meta = new EffectiveAttributes(snapshot.state().configuration(), snapshot.at()).meta(primitive);
+        boolean maintenance = ClusterSnapshot.isTrue(meta.getOrDefault("maintenance", "false"))
                 || OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
         return line(id, new ResourceLine.Primitive(primitive.agent().toString(),
-                snapshot.meta(id, "target-role", "Started"), snapshot.isOn(id, "is-managed", "true"),
+                meta.getOrDefault("target-role", "Started"),
+                ClusterSnapshot.isTrue(meta.getOrDefault("is-managed", "true")),
                 maintenance));
     }
 

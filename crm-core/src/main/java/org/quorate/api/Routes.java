@@ -1,14 +1,26 @@
 package org.quorate.api;
 
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.quorate.codec.CodecException;
+import org.quorate.model.Printable;
 import org.quorate.model.Suggestion;
+import org.quorate.state.Access.Right;
+import org.quorate.state.ClusterState;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Maps request paths to their handlers. */
+/**
+ * Maps request paths to their handlers, and to the right that each needs. docs/openapi.json describes them.
+ */
 final class Routes {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
     private static final String AGENT = "/v1/agents/";
 
     /** The calls with a body that a restricted arbiter answers. It has no key for the others. */
@@ -25,7 +37,8 @@ final class Routes {
         Reply answer(Call call) throws InterruptedException;
     }
 
-    private record Route(String method, Answering answering) {}
+    /** @param right the least. {@link CommandSubmitter} then checks each change by itself */
+    record Route(String method, Right right, Answering answering) {}
 
     private Routes(ClusterControl control) {
         this.control = control;
@@ -33,53 +46,105 @@ final class Routes {
 
     static Routes of(ClusterControl control, InstantSource clock) {
         var routes = new Routes(control);
-        var submitting = new CommandSubmitter(control);
-        var watch = new Watch(control);
-        var queries = new QueryCalls(control, clock, watch);
-        var edits = new EditCalls(control, clock, submitting);
-        var waiting = new Waiting(submitting, watch);
-        var resources = new ResourceCalls(control, clock, waiting);
-        var secrets = new SecretCalls(control, clock, edits);
-        var nodes = new NodeCalls(control, clock, submitting);
-        var voters = new VoterCalls(control, clock, waiting);
-        var commands = new AgentCommandCalls(control, clock, new AgentCommandCalls.Means(edits, waiting));
-        routes.put("GET", "/v1/status", queries::status);
-        routes.put("GET", "/v1/metrics", queries::metrics);
-        routes.put("GET", "/v1/cib", queries::cib);
-        routes.put("GET", "/v1/why", queries::why);
-        routes.put("GET", "/v1/agents", queries::agents);
-        routes.put("GET", AGENT, queries::agent);
-        routes.put("POST", "/v1/agent/command", commands::run);
-        routes.put("GET", "/v1/options", _ -> OptionsJson.reply());
-        routes.put("GET", "/v1/wait", queries::await);
-        routes.put("GET", "/v1/log", queries::log);
-        routes.put("POST", "/v1/edit", edits::edit);
-        routes.put("POST", "/v1/verify", edits::verify);
-        routes.put("POST", "/v1/plan", new PlanCall(control, clock)::answer);
-        routes.put("POST", "/v1/simulate", new SimulateCall(control, clock)::answer);
-        routes.put("POST", "/v1/resource/move", resources::move);
-        routes.put("POST", "/v1/resource/restart", resources::restart);
-        routes.put("POST", "/v1/resource/clear", resources::clear);
-        routes.put("POST", "/v1/resource/forget", resources::forget);
-        routes.put("POST", "/v1/resource/failcount", resources::failcount);
-        routes.put("POST", "/v1/resource/secret", secrets::secret);
-        routes.put("POST", "/v1/node/attributes", nodes::attributes);
-        routes.put("POST", "/v1/node/confirm-dead", nodes::confirmDead);
-        routes.put("POST", "/v1/cluster/stop", nodes::stop);
-        routes.put("POST", "/v1/cluster/restart", nodes::restart);
-        routes.put("POST", "/v1/cluster/graces", nodes::graces);
-        routes.put("POST", "/v1/cluster/voters", voters::change);
-        routes.put("POST", "/v1/cluster/token", voters::token);
-        routes.put("POST", "/v1/cluster/keys", call -> KeysCall.answer(control, call));
-        routes.put("GET", "/v1/cluster/machines", _ -> MachinesCall.answer(control));
-        routes.put("POST", "/v1/secrets", secrets::values);
-        routes.put("POST", "/v1/cluster/force-quorum", new ForceQuorumCall(control)::answer);
-        new HistoryCalls(control, control.history(), clock).addTo(routes);
+        var waiting = new Waiting(new CommandSubmitter(control), new Watch(control));
+        var edits = new EditCalls(control, clock, waiting.submitting());
+        routes.addReading(clock, waiting, edits);
+        routes.addOperating(clock, waiting, edits);
+        routes.addAdministering(clock, waiting, edits);
         return routes;
     }
 
-    void put(String method, String path, Answering answering) {
-        routes.put(path, new Route(method, answering));
+    private void addReading(InstantSource clock, Waiting waiting, EditCalls edits) {
+        var queries = new QueryCalls(control, clock, waiting.watch());
+        var outlook = new OutlookCalls(control, clock);
+        get("/v1/status", queries::status);
+        get("/v1/outlook", outlook::outlook);
+        get("/v1/survive", outlook::survive);
+        get("/v1/metrics", queries::metrics);
+        get("/v1/cib", queries::cib);
+        get("/v1/graph", queries::graph);
+        get("/v1/why", queries::why);
+        get("/v1/agents", queries::agents);
+        get(AGENT, queries::agent);
+        get("/v1/options", _ -> OptionsJson.reply());
+        get("/v1/wait", queries::await);
+        get("/v1/log", queries::log);
+        get("/v1/cluster/machines", _ -> MachinesCall.answer(control));
+        post("/v1/agent/command", Right.READ,
+                new AgentCommandCalls(control, clock, new AgentCommandCalls.Means(edits, waiting))::run);
+        post("/v1/verify", Right.READ, edits::verify);
+        post("/v1/plan", Right.READ, new PlanCall(control, clock)::answer);
+        post("/v1/simulate", Right.READ, new SimulateCall(control, clock)::answer);
+        new HistoryCalls(control, control.history(), clock).addTo(this);
+    }
+
+    private void addOperating(InstantSource clock, Waiting waiting, EditCalls edits) {
+        var resources = new ResourceCalls(control, clock, waiting);
+        post("/v1/edit", Right.OPERATE, edits::edit);
+        post("/v1/undo", Right.OPERATE, new UndoCall(control, edits)::answer);
+        post("/v1/resource/move", Right.OPERATE, resources::move);
+        post("/v1/resource/restart", Right.OPERATE, resources::restart);
+        post("/v1/resource/clear", Right.OPERATE, resources::clear);
+        post("/v1/resource/forget", Right.OPERATE, resources::forget);
+        post("/v1/resource/failcount", Right.OPERATE, resources::failcount);
+        post("/v1/node/attributes", Right.OPERATE,
+                new NodeCalls(control, clock, waiting.submitting())::attributes);
+    }
+
+    private void addAdministering(InstantSource clock, Waiting waiting, EditCalls edits) {
+        var secrets = new SecretCalls(control, clock, edits);
+        var nodes = new NodeCalls(control, clock, waiting.submitting());
+        var voters = new VoterCalls(control, clock, waiting);
+        var access = new AccessCalls(control, clock, waiting.submitting());
+        post("/v1/resource/secret", Right.ADMIN, secrets::secret);
+        post("/v1/secrets", Right.ADMIN, secrets::values);
+        post("/v1/node/confirm-dead", Right.ADMIN, nodes::confirmDead);
+        post("/v1/cluster/stop", Right.ADMIN, nodes::stop);
+        post("/v1/cluster/restart", Right.ADMIN, nodes::restart);
+        post("/v1/cluster/graces", Right.ADMIN, nodes::graces);
+        post("/v1/cluster/voters", Right.ADMIN, voters::change);
+        post("/v1/cluster/token", Right.ADMIN, voters::token);
+        post("/v1/cluster/keys", Right.ADMIN, call -> KeysCall.answer(control, call));
+        post("/v1/cluster/force-quorum", Right.ADMIN, new ForceQuorumCall(control)::answer);
+        post("/v1/drill", Right.ADMIN, new DrillCall(control, clock, waiting.submitting())::answer);
+        routes.put("/v1/access", new Route("GET", Right.ADMIN, access::list));
+        post("/v1/access/grant", Right.ADMIN, access::grant);
+        post("/v1/access/revoke", Right.ADMIN, access::revoke);
+        post("/v1/access/enforce", Right.ADMIN, access::enforce);
+    }
+
+    void get(String path, Answering answering) {
+        routes.put(path, new Route("GET", Right.READ, answering));
+    }
+
+    private void post(String path, Right right, Answering answering) {
+        routes.put(path, new Route("POST", right, answering));
+    }
+
+    SortedMap<String, Route> all() {
+        return Collections.unmodifiableSortedMap(routes);
+    }
+
+    Optional<Caller> holder(String token) {
+        return Tokens.holder(control.state(), token);
+    }
+
+    /** Turns every failure into a reply. */
+    Reply answer(Function<ClusterState, Caller> who, HttpRequest request) {
+        var caller = who.apply(control.state());
+        Reply reply;
+        try {
+            reply = answer(new Call(caller, request));
+        } catch (CallRefusal refusal) {
+            reply = refusal.reply();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return Reply.problem(Reply.UNAVAILABLE, "", "the daemon is shutting down");
+        } catch (RuntimeException e) {
+            LOG.error("a call of the API failed path={}", Printable.line(request.path()), e);
+            return Reply.problem(Reply.FAULT, "", "internal error in the daemon; see its log");
+        }
+        return caller.has(Right.ADMIN) ? reply : Masking.of(reply);
     }
 
     Reply answer(Call call) throws InterruptedException {
@@ -91,6 +156,10 @@ final class Routes {
         }
         if (!route.method().equals(call.request().method())) {
             return Reply.problem(Reply.WRONG_METHOD, path, "must be called with " + route.method());
+        }
+        if (!path.equals("/v1/agent/command")) {
+            // That one refuses in the words of its commands.
+            call.caller().require(route.right());
         }
         if (route.method().equals("POST") && !OF_ARBITERS.contains(path)
                 && control.isRestricted()) {

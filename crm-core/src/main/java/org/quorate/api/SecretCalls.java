@@ -21,13 +21,10 @@ import org.quorate.model.Suggestion;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The calls that seal, unseal and show parameters. */
 final class SecretCalls {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SecretCalls.class);
     /** How long to wait for the nodes to confirm that they have applied a change. */
     private static final Duration ARRIVAL = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(50);
@@ -56,8 +53,7 @@ final class SecretCalls {
         if (asked == Doing.SHOW || asked == Doing.CHECK) {
             var parameter = parameter(control.state(), body);
             if (asked == Doing.SHOW) {
-                LOG.info("a secret is shown user={} "
-                        + "{}", call.caller().user(), Printable.line(path(parameter)));
+                Audit.record(control, call, "a secret is shown: " + path(parameter));
             }
             return asked == Doing.SHOW ? shown(parameter) : reply(checked(parameter), arrival);
         }
@@ -74,7 +70,7 @@ final class SecretCalls {
             if (changed.equals(parameter.resource())) {
                 return reply(Reply.fields().put("unnecessary", true), arrival);
             }
-            var change = new EditCalls.Change(key, List.of(new PutResource(changed)), origin,
+            var change = new EditCalls.Change(call.caller(), key, List.of(new PutResource(changed)), origin,
                     "resource secret " + changed.id() + " " + EnumWords.word(doing)
                             + " " + parameter.name());
             var effect = doing == Doing.STASH || doing == Doing.UNSTASH
@@ -95,7 +91,7 @@ final class SecretCalls {
         body.list("open", JsonAt::text)
                 .forEach(sealed -> vault.open(sealed).ifPresent(value -> opened.put(sealed, value)));
         if (!opened.isEmpty()) {
-            LOG.info("secrets are shown user={} count={}", call.caller().user(), opened.size());
+            Audit.record(control, call, "secrets are shown: " + opened.size() + " sealed values");
         }
         return Reply.ok(Reply.fields().put("opened", Json.texts(opened))
                 .put("foreign", Json.texts(body.list("check", JsonAt::text).stream()

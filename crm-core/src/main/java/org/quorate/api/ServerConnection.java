@@ -2,18 +2,18 @@ package org.quorate.api;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
-import org.quorate.api.HttpRequest.After;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,25 +37,48 @@ final class ServerConnection implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1);
 
-    private final SocketChannel channel;
+    private final ReadableByteChannel in;
+    private final WritableByteChannel out;
+    private final Closeable socket;
     private final ByteBuffer buffer = ByteBuffer.allocate(LONGEST_HEAD).limit(0);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile long waitingSince = System.nanoTime();
     private volatile boolean answering;
     private volatile boolean last;
 
-    private record Head(String method, String target, TreeMap<String, String> fields, After after) {}
+    /** What a port does with its requests. */
+    @FunctionalInterface
+    interface Handler {
 
-    ServerConnection(SocketChannel channel) {
-        this.channel = channel;
+        Response answer(HttpRequest request);
+
+        /** If not, the body is not read, and the request is the last of its connection. */
+        default boolean takesBodyWith(String token) {
+            return false;
+        }
+    }
+
+    private record Head(String method, String target, TreeMap<String, String> fields, boolean isLast) {
+
+        String token() {
+            var words = fields.getOrDefault("authorization", "").split(" +", 2);
+            return words.length == 2 && words[0].equalsIgnoreCase("Bearer") ? words[1] : "";
+        }
+    }
+
+    /** @param socket closing it ends a read or write at once */
+    ServerConnection(ReadableByteChannel in, WritableByteChannel out, Closeable socket) {
+        this.in = in;
+        this.out = out;
+        this.socket = socket;
     }
 
     /** Answers one request after another until either side closes. */
-    void serve(Function<HttpRequest, Reply> answer) {
+    void serve(Handler handler) {
         try {
             boolean goesOn = true;
             while (goesOn && !last) {
-                goesOn = serveOne(answer);
+                goesOn = serveOne(handler);
             }
         } catch (IOException e) {
             LOG.debug("a connection of the API ended: {}", e.getMessage());
@@ -65,34 +88,40 @@ final class ServerConnection implements AutoCloseable {
         }
     }
 
-    private boolean serveOne(Function<HttpRequest, Reply> answer) throws IOException {
+    private boolean serveOne(Handler handler) throws IOException {
         waitingSince = System.nanoTime();
         Optional<Head> head;
-        byte[] body;
+        var body = new byte[0];
         try {
             head = readHead();
             if (head.isEmpty()) {
                 return false;
             }
-            body = readBody(head.get());
+            if (handler.takesBodyWith(head.get().token())) {
+                body = readBody(head.get());
+            } else if (head.get().fields().containsKey("transfer-encoding")
+                    || length(head.get().fields().getOrDefault("content-length", "0")) > 0) {
+                last = true;
+            }
         } catch (CallRefusal refusal) {
-            write(refusal.reply(), After.CLOSE);
+            write(Response.of(refusal.reply()).last(), "");
             return false;
         }
         answering = true;
-        var reply = answered(answer, head.get(), body);
+        var response = answered(handler, head.get(), body);
         answering = false;
         waitingSince = System.nanoTime();
-        var after = last ? After.CLOSE : head.get().after();
-        write(reply, after);
-        return after == After.KEEP;
+        response = last || head.get().isLast() ? response.last() : response;
+        write(response, head.get().method());
+        return !response.isLast();
     }
 
-    private static Reply answered(Function<HttpRequest, Reply> answer, Head head, byte[] body) {
+    private static Response answered(Handler handler, Head head, byte[] body) {
         try {
-            return answer.apply(HttpRequest.of(head.method(), head.target(), body, head.after()));
+            return handler.answer(HttpRequest.of(head.method(), head.target(), body, head.token()));
         } catch (IllegalArgumentException e) {
-            return Reply.problem(Reply.MALFORMED, head.target(), "is not a path: " + e.getMessage());
+            return Response.of(Reply.problem(Reply.MALFORMED, head.target(), "is not a "
+                    + "path: " + e.getMessage()));
         }
     }
 
@@ -104,7 +133,9 @@ final class ServerConnection implements AutoCloseable {
         if (line.isEmpty()) {
             return Optional.empty();
         }
-        var words = line.get().split(" ", -1);
+        // Some load balancers name no version.
+        var words = (line.get().matches("[A-Z]+ "
+                + "/\\S*") ? line.get() + " HTTP/1.0" : line.get()).split(" ", -1);
         if (words.length != 3 || !words[2].startsWith("HTTP/1.")) {
             throw new CallRefusal(Reply.MALFORMED, "", "this is not an HTTP/1.1 request");
         }
@@ -126,7 +157,7 @@ final class ServerConnection implements AutoCloseable {
         }
         var wish = fields.getOrDefault("connection", words[2].equals("HTTP/1.0") ? "close" : "keep-alive");
         return Optional.of(new Head(words[0], words[1], fields,
-                wish.equalsIgnoreCase("close") ? After.CLOSE : After.KEEP));
+                wish.equalsIgnoreCase("close")));
     }
 
     /** Reads a line without its terminator; empty when the peer closed the connection. */
@@ -151,7 +182,7 @@ final class ServerConnection implements AutoCloseable {
 
     private boolean fill() throws IOException {
         buffer.clear();
-        int count = channel.read(buffer);
+        int count = in.read(buffer);
         buffer.flip();
         waitingSince = System.nanoTime();
         return count > 0;
@@ -206,21 +237,17 @@ final class ServerConnection implements AutoCloseable {
 
     // ----- writing
 
-    private void write(Reply reply, After after) throws IOException {
-        var json = reply.body().bytes();
-        var body = Arrays.copyOf(json, json.length + 1);
-        body[body.length - 1] = '\n';
-        var head = "HTTP/1.1 " + reply.status() + " " + Reply.phrase(reply.status())
-                + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length
-                + (after == After.CLOSE ? "\r\nConnection: close" : "") + "\r\n\r\n";
-        var all = ByteBuffer.allocate(head.length() + body.length);
-        all.put(head.getBytes(ISO_8859_1)).put(body).flip();
-        writeFully(all);
+    private void write(Response response, String method) throws IOException {
+        var head = response.head().getBytes(ISO_8859_1);
+        var body = method.equals("HEAD") ? new byte[0] : response.body();
+        int first = Math.min(body.length, LONGEST_HEAD);
+        writeFully(ByteBuffer.allocate(head.length + first).put(head).put(body, 0, first).flip());
+        writeFully(ByteBuffer.wrap(body, first, body.length - first));
     }
 
     private void writeFully(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
-            channel.write(bytes);
+            out.write(bytes);
             waitingSince = System.nanoTime();
         }
     }
@@ -228,8 +255,10 @@ final class ServerConnection implements AutoCloseable {
     /** Replies without reading the request, and sends nothing more. */
     void refuse(Reply reply) {
         try {
-            write(reply, After.CLOSE);
-            channel.shutdownOutput();
+            write(Response.of(reply).last(), "");
+            if (socket instanceof SocketChannel channel) {
+                channel.shutdownOutput();
+            }
         } catch (IOException e) {
             LOG.debug("a caller of the API did not wait for its refusal: {}", e.getMessage());
         }
@@ -279,7 +308,7 @@ final class ServerConnection implements AutoCloseable {
     @Override
     public void close() {
         try {
-            channel.close();
+            socket.close();
         } catch (IOException e) {
             LOG.debug("closing a connection of the API: {}", e.getMessage());
         }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.access.Acls;
 import org.quorate.codec.StatusJson;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.Leadership;
@@ -160,9 +161,9 @@ public final class StatusMaking {
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
         }
-        if (OptionCatalog.isOn(configuration, "enable-acl")) {
-            unsafe.add("enable-acl=true protects nothing: any user who may call the daemon may change "
-                    + "everything");
+        if (Acls.areWanted(configuration) && !Acls.areEnforced(snapshot.state())) {
+            unsafe.add("enable-acl=true protects nothing yet: any user who may call the daemon may change "
+                    + "everything, until: crm access enforce");
         }
         return unsafe;
     }

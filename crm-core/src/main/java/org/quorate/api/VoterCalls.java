@@ -14,7 +14,6 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
-import org.slf4j.LoggerFactory;
 
 /** The API calls that manage the voter list. */
 final class VoterCalls {
@@ -49,8 +48,9 @@ final class VoterCalls {
                     + "changed, so a machine joins with a token: crm cluster token");
         }
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
-        var effect = submitting.submit(new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
-                body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
+        var effect = submitting.submit(call.caller(),
+                new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
+                        body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
         if (effect instanceof CommandSubmitter.Effect.At(var index)) {
             watch.until(() -> control.state().position().index() >= index, APPLY_LIMIT);
         }
@@ -72,9 +72,7 @@ final class VoterCalls {
                     body.flag("elsewhere", false)
                             ? Invitations.Host.ANOTHER_NODE
                             : Invitations.Host.THIS_NODE);
-            LoggerFactory.getLogger(VoterCalls.class).info("a token is made user={} "
-                    + "until={}", call.caller().user(),
-                    invitation.until());
+            Audit.record(control, call, "a token for joining is made, until " + invitation.until());
             return Reply.ok(Reply.fields().put("host", invitation.host()).put("token", invitation.token())
                     .put("until", invitation.until().toString()));
         } catch (IOException e) {

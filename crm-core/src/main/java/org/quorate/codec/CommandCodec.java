@@ -9,6 +9,7 @@ import org.quorate.history.EntryNotes;
 import org.quorate.model.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
+import org.quorate.state.Mishap;
 import org.quorate.state.SameParameters;
 import org.quorate.state.Warrant;
 
@@ -28,11 +29,12 @@ public final class CommandCodec {
     /** The command with notes for the history, in fields that {@link #decode} does not read. */
     public static byte[] encode(Command command, EntryNotes notes) {
         return object().putAll(json(command)).putUnlessEmpty("dc", notes.dc())
+                .putUnlessEmpty("author", notes.author())
                 .putUnlessEmpty("outputs", texts(notes.outputs())).done().bytes();
     }
 
     public static EntryNotes notes(JsonAt in) {
-        return new EntryNotes(in.text("dc", ""), in.texts("outputs"));
+        return new EntryNotes(in.text("dc", ""), in.texts("outputs"), in.text("author", ""));
     }
 
     /** Throws {@link CodecException} where the bytes are damaged or name an unknown command. */
@@ -112,6 +114,13 @@ public final class CommandCodec {
             case Command.MoveResource(var key, var resource, var to, var until, var at) ->
                 fields("move-resource", at).put("key", key).put("resource", resource.value())
                         .put("to", to.value()).put("until", until.toString()).done();
+            case Command.ChangeAccess(var key, var change, var at) ->
+                fields("change-access", at).put("key", key).putAll(AccessJson.json(change)).done();
+            case Command.Drill drill -> fields("drill", drill.at()).put("key", drill.key())
+                    .put("mishap", EnumWords.word(drill.mishap()))
+                    .put("node", drill.node().value()).put("life", drill.life())
+                    .put("resource", drill.resource())
+                    .put("length", Values.nanos(drill.length())).done();
             case Command.RestartResource(var key, var resource, var at) -> fields("restart-resource", at)
                     .put("key", key).put("resource", resource.value()).done();
             case Command.SetFailcount set -> fields("set-failcount", set.at()).put("key", set.key())
@@ -211,6 +220,10 @@ public final class CommandCodec {
                             Values.nanos(in, "delay"), at)
                     : new Command.SetAttributes(in.text("key"), Values.node(in, "node"), in.texts("values"),
                             at);
+            case "change-access" -> new Command.ChangeAccess(in.text("key"), AccessJson.change(in), at);
+            case "drill" -> new Command.Drill(in.text("key"), in.field("mishap").word(Mishap.class),
+                    Values.node(in, "node"),
+                    in.text("life"), in.text("resource"), Values.nanos(in, "length"), at);
             case "forget" -> new Command.Forget(in.text("key"), in.field("what").word(Command.What.class),
                     in.list("resources", Values::resource), in.list("nodes", Values::node), at);
             case "set-failcount" -> new Command.SetFailcount(in.text("key"), Values.resource(in, "resource"),

@@ -51,6 +51,7 @@ public final class HistoryJson {
     /** An incident without its timeline. */
     static Json.Fields summary(Incident incident) {
         return Json.object().put("number", incident.number()).put("cause", json(incident.cause()))
+                .put("outage", incident.outage().toMillis() + "ms")
                 .put("outages", Json.list(incident.outages(), HistoryJson::outage));
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.codec;
 
+import org.quorate.state.Access;
 import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
@@ -44,7 +45,7 @@ public final class StateCodec {
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
-            "fencings", "keys", "voters");
+            "fencings", "keys", "voters", "access");
 
     private StateCodec() {}
 
@@ -99,7 +100,8 @@ public final class StateCodec {
                 .put("progress", TransitionJson.json(state.progress()))
                 .put("fencings", list(state.fencings(), StateCodec::json))
                 .put("keys", texts(state.keys().keys()))
-                .putUnlessEmpty("voters", VotersJson.json(state.voters()));
+                .putUnlessEmpty("voters", VotersJson.json(state.voters()))
+                .putUnlessEmpty("access", AccessJson.json(state.cib().access()));
     }
 
     private static int format(ClusterState state) {
@@ -156,7 +158,8 @@ public final class StateCodec {
         var state = new ClusterState(
                 new Position(position.whole("index"), position.whole("relevant"),
                         position.whole("gracesSince", 0)),
-                cib(in.field("cib"), history), nodes, resources,
+                cib(in.field("cib"), history, in.maybe("access").map(AccessJson::access).orElse(Access.NONE)),
+                nodes, resources,
                 TransitionJson.progress(in.field("progress")),
                 in.list("fencings", StateCodec::fencing), new RecentKeys(in.list("keys", JsonAt::text)),
                 in.maybe("voters").map(VotersJson::voters).orElse(Voters.NONE));
@@ -183,10 +186,10 @@ public final class StateCodec {
         return new Json.Obj(extras);
     }
 
-    private static VersionedConfiguration cib(JsonAt in, List<ConfigurationChange> history) {
+    private static VersionedConfiguration cib(JsonAt in, List<ConfigurationChange> history, Access access) {
         return new VersionedConfiguration(in.whole("version"),
                 ConfigurationJson.configuration(in.field("current")), history,
-                in.list("removed", StateCodec::removed));
+                in.list("removed", StateCodec::removed), access);
     }
 
     private static Resource.Primitive removed(JsonAt in) {

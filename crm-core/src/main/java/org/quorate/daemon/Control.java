@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ import org.quorate.daemon.enrolment.EnrolmentDesk;
 import org.quorate.dc.Deputy;
 import org.quorate.decision.Explain;
 import org.quorate.executor.Pauses;
+import org.quorate.history.EntryNotes;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
@@ -241,13 +243,14 @@ final class Control implements ClusterControl {
     }
 
     @Override
-    public CompletionStage<Answer> submit(Command command, Duration limit) {
+    public CompletionStage<Answer> submit(Command command, String author, Duration limit) {
         var refusal = replicated.refusal(command);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(
                     new Answer.Said(new Outcome.Refused(List.of(refusal.get()))));
         }
-        return membership.log().submit(CommandCodec.encode(command), limit).handle((submission, error) -> {
+        var entry = CommandCodec.encode(command, new EntryNotes("", Map.of(), author));
+        return membership.log().submit(entry, limit).handle((submission, error) -> {
             if (error != null) {
                 return new Answer.Unsure(String.valueOf(error.getMessage()));
             }

@@ -6,15 +6,16 @@ import java.nio.file.Files;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.quorate.api.ApiServer;
 import org.quorate.api.Punctuality;
-import org.quorate.api.RoleServer;
+import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
+import org.quorate.daemon.ports.Ports;
 import org.quorate.dc.DcState;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
@@ -59,7 +60,8 @@ final class Daemon implements AutoCloseable {
     private final PairKeeper pair;
     private final Control control;
     private final ApiServer api;
-    private final Optional<RoleServer> roles;
+    private final Ports ports;
+    private final Alerts alerts;
     /** Set once everything is wired; the log may replay entries before. */
     private final AtomicReference<Listener> listener = new AtomicReference<>(new Listener() {});
 
@@ -88,15 +90,14 @@ final class Daemon implements AutoCloseable {
                 settings.security(), detection.atStart());
         var keys = voter.keys(settings.cluster());
         var vault = new ClusterVault(() -> keys.held().sealingSecrets());
-        executor = LocalExecutor.open(ExecutorSetUp.of(settings), vault, new LocalExecutor.Reports(
-                result -> with(sink, wired -> wired.agentEnded(result)),
-                result -> with(sink, wired -> wired.monitorEnded(result)),
-                (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome))));
+        executor = LocalExecutor.open(ExecutorSetUp.of(settings), vault, reportsTo(sink));
         machine = new MachineChecks(settings);
         inquiries = new InquiryDesk(life, executor.validations(), this::findings, this::log);
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
-        replicated = new ReplicatedState(() -> listener().changed(), new EntryReaders(settings.node(), life,
-                new Narrator(Instant.now()), inquiries, executor, history));
+        alerts = new Alerts(settings.node(), life, executor.alerts());
+        var drills = new Drills(life, settings.folders(), executor.processes());
+        replicated = new ReplicatedState(() -> listener().changed(),
+                new EntryReaders(life, new Narrator(Instant.now()), inquiries, alerts, drills, history));
         membership = MembershipAssembly.open(voter, keys, replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
         guardian = Guardian.start(ExecutorSetUp.of(settings),
@@ -132,9 +133,16 @@ final class Daemon implements AutoCloseable {
             control.follow(event);
             loop.offer(event);
         });
+        drills.wire(new Drills.Parts(control, membership::mute));
         startThreads();
         api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
-        roles = roleServer();
+        ports = openPorts();
+    }
+
+    private static LocalExecutor.Reports reportsTo(AtomicReference<Effects> sink) {
+        return new LocalExecutor.Reports(result -> with(sink, wired -> wired.agentEnded(result)),
+                result -> with(sink, wired -> wired.monitorEnded(result)),
+                (ticket, outcome) -> with(sink, wired -> wired.fenced(ticket, outcome)));
     }
 
     private void startThreads() {
@@ -146,11 +154,12 @@ final class Daemon implements AutoCloseable {
         dc.start();
         pair.start();
         control.keys().start();
+        alerts.watch(control, Crash::end);
     }
 
-    private Optional<RoleServer> roleServer() throws IOException {
-        var asked = settings.access().roles();
-        return asked.isPresent() ? Optional.of(RoleServer.start(asked.get(), control)) : Optional.empty();
+    private Ports openPorts() throws IOException {
+        return new Ports(settings.access().ports(), control, api, settings.folders().data(),
+                Objects.requireNonNull(settings.peers().get(settings.node())).raft());
     }
 
     private AgreedLog log() {
@@ -203,7 +212,7 @@ final class Daemon implements AutoCloseable {
 
     private PairKeeper pairKeeper(QuorumLossRecord.Self self, Inbox toLoop) {
         return new PairKeeper(self, new PairKeeper.Parts(replicated, membership, places, attributes, effects,
-                new JoinRecord(settings.folders().run(), self.boot()), toLoop));
+                new JoinRecord(settings.folders().run(), self.boot()), toLoop, alerts));
     }
 
     private Punctuality punctuality() {
@@ -235,7 +244,8 @@ final class Daemon implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        roles.ifPresent(RoleServer::close);
+        ports.close();
+        alerts.close();
         api.close();
         control.invitations().close();
         control.keys().close();

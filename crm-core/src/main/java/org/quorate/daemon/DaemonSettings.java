@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.daemon.ports.Ports;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.WatchdogDevice;
-import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.PeerSettings;
 import org.quorate.membership.setup.Security;
@@ -36,8 +36,9 @@ public record DaemonSettings(String cluster, NodeName node, SortedMap<NodeName, 
      * @param run sockets, the guardian's files and the records of running resources; on tmpfs
      * @param log the daemon's own text log
      * @param program the installation folder, with agents, helpers, guardian
-     */
-    public record Folders(Path data, Path run, Path log, Path program) {
+     * @param settings the file that these come from
+    */
+    public record Folders(Path data, Path run, Path log, Path program, Path settings) {
 
         public Path socket() {
             return run.resolve("quorate.sock");
@@ -48,7 +49,6 @@ public record DaemonSettings(String cluster, NodeName node, SortedMap<NodeName, 
      * The access to the daemon's interfaces.
      *
      * @param callers the group whose members may call the API besides root and the daemon's own user
-     * @param roles the address at which load balancers ask whether a resource serves here; empty to disable
      */
-    public record Access(String callers, Optional<HostPort> roles) {}
+    public record Access(String callers, Ports.Wanted ports) {}
 }

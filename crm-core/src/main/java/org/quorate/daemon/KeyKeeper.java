@@ -12,17 +12,20 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.ClusterKeys;
+import org.quorate.api.Watch;
+import org.quorate.daemon.ports.ApiCertificates;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.keys.KeyExchange;
 import org.quorate.membership.keys.NodeKeys;
+import org.quorate.metrics.Metrics;
 import org.quorate.model.SealedValues;
+import org.quorate.state.Access;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
@@ -46,7 +49,6 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     /** How often one data node is tried before the next. */
     private static final int HAND_OVERS = 4;
     private static final Duration STEP_LIMIT = Duration.ofSeconds(10);
-    private static final Duration POLL = Duration.ofMillis(50);
 
     private final ClusterControl control;
     private final MembershipAssembly membership;
@@ -164,9 +166,10 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     }
 
     private void await(BooleanSupplier condition) {
-        long until = System.nanoTime() + STEP_LIMIT.toNanos();
-        while (!closing && !condition.getAsBoolean() && System.nanoTime() - until < 0) {
-            LockSupport.parkNanos(POLL.toNanos());
+        try {
+            new Watch(control).until(() -> closing || condition.getAsBoolean(), STEP_LIMIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -220,6 +223,20 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     }
 
     @Override
+    public Access.Authority newAuthority() {
+        return ApiCertificates.newAuthority(vault);
+    }
+
+    @Override
+    public Optional<Metrics.Validity> certificate() {
+        return keys.isSecure()
+                ? Optional.of(keys.credentials().chain().getFirst())
+                        .map(own -> new Metrics.Validity(own.getNotBefore().toInstant(),
+                                own.getNotAfter().toInstant()))
+                : Optional.empty();
+    }
+
+    @Override
     public SortedSet<NodeName> restricted() {
         return keys.held().keyring().restricted();
     }
@@ -227,8 +244,16 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     @Override
     public List<String> advice() {
         return keys.isSecure()
-                ? Stream.concat(duties().advice().stream(), stale().stream()).toList()
+                ? Stream.of(duties().advice(), stale(), staleAuthority()).flatMap(List::stream).toList()
                 : List.of();
+    }
+
+    private List<String> staleAuthority() {
+        return control.state().cib().access().authority()
+                .flatMap(authority -> vault.sealedAgain(authority.sealedKey()))
+                .map(_ -> "whoever had the former keys can pose as the API's TLS port; if that matters, "
+                        + "revoke every token and grant new ones: crm access list")
+                .stream().toList();
     }
 
     /** What is wrong with this machine's keys. */

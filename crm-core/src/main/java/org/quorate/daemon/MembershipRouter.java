@@ -1,10 +1,8 @@
 package org.quorate.daemon;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.history.HistoryEvent;
@@ -37,12 +35,6 @@ final class MembershipRouter {
         this.replicated = replicated;
         this.history = history;
         this.to = to;
-    }
-
-    private static String millis(Map<NodeName, Duration> times) {
-        var texts = new TreeMap<NodeName, String>();
-        times.forEach((node, time) -> texts.put(node, time.toMillis() + "ms"));
-        return texts.toString();
     }
 
     private void record(HistoryEvent.Kind kind, String text) {
@@ -82,7 +74,9 @@ final class MembershipRouter {
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 to.dc().offer(new DcEvent.NodeSilent(node, incarnation, Collections.max(silentFor.values()),
-                        "silent for " + millis(silentFor)));
+                        "not heard for " + Collections.min(silentFor.values()).toMillis() + " ms by "
+                                + silentFor.keySet().stream().map(NodeName::value).sorted()
+                                        .collect(Collectors.joining(" and "))));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) -> {
                 var why = "its log is stuck at " + index + " for " + stoodStill.toMillis() + " ms";
                 if (node.equals(self)) {

@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.codec.CommandCodec;
+import org.quorate.daemon.alerts.Alerts;
 import org.quorate.membership.LocalReplica;
 import org.quorate.membership.Membership;
 import org.quorate.membership.heartbeat.RealTime;
@@ -54,7 +55,7 @@ final class PairKeeper implements AutoCloseable {
 
     /** The parts of the daemon that it uses. */
     record Parts(ReplicatedState replicated, Membership membership, VoterAddresses places,
-            AttributeKeeper attributes, Effects effects, JoinRecord joins, Inbox node) {}
+            AttributeKeeper attributes, Effects effects, JoinRecord joins, Inbox node, Alerts alerts) {}
 
     PairKeeper(QuorumLossRecord.Self self, Parts parts) {
         this.self = self;
@@ -133,7 +134,7 @@ final class PairKeeper implements AutoCloseable {
             case PairEffect.GoAlone(var command, var lineage) ->
                 opening(() -> replica.resumeAlone(lineage, CommandCodec.encode(command)));
             case PairEffect.Shoot(var order) -> holdFire = parts.effects().fence(order,
-                    outcome -> thread.offer(new PairEvent.ShotEnded(outcome instanceof FenceOutcome.Done)));
+                    outcome -> shotEnded(order.target(), outcome));
             case PairEffect.HoldFire() -> holdFire.run();
             case PairEffect.PowerOn(var order) -> parts.effects().fence(order, _ -> {});
             case PairEffect.Propose(var command) ->
@@ -148,6 +149,15 @@ final class PairKeeper implements AutoCloseable {
             case PairEffect.LookAgain(var after) ->
                 thread.wakeAt(membership.clock().nanos() + after.toNanos());
             case PairEffect.Say(var line) -> LOG.warn("{}", line);
+        }
+    }
+
+    /** A shot that was called off, because the peer is back, is no failure. */
+    private void shotEnded(String peer, FenceOutcome outcome) {
+        thread.offer(new PairEvent.ShotEnded(outcome instanceof FenceOutcome.Done));
+        if (!(outcome instanceof FenceOutcome.Done)
+                && !membership.lease().isHeld(membership.clock().nanos())) {
+            parts.alerts().fencingFailed(parts.replicated().current(), peer);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.daemon;
 
+import org.quorate.daemon.ports.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +57,7 @@ public final class SettingsFile {
 
     private static final String PEER = "peer.";
     private static final List<String> KEYS = List.of("cluster", "node", "data", "run", "log", "security",
-            "tracking", "callers", "watchdog", "roles");
+            "tracking", "callers", "watchdog", "roles", "metrics", "api");
     private static final long LONGEST = 65_536;
 
     private final Path file;
@@ -175,17 +176,18 @@ public final class SettingsFile {
         var security = security(folder);
         var tracking = tracking();
         var watchdog = watchdog();
-        var roles = roles();
+        var ports = new Ports.Wanted(address("roles"), address("metrics"), address("api"));
         if (!problems.isEmpty()) {
             return new Result.Wrong(problems);
         }
         var folders = new DaemonSettings.Folders(folder.resolve(values.getOrDefault("data", "data")),
                 folder.resolve(values.getOrDefault("run", "/run/quorate")),
-                folder.resolve(values.getOrDefault("log", "/var/log/quorate/quorated.log")), program);
+                folder.resolve(values.getOrDefault("log", "/var/log/quorate/quorated.log")), program,
+                file.toAbsolutePath());
         var settings = new DaemonSettings(values.getOrDefault("cluster", ""), new NodeName(name), peers,
                 folders,
                 security, tracking,
-                new DaemonSettings.Access(values.getOrDefault("callers", "haclient"), roles),
+                new DaemonSettings.Access(values.getOrDefault("callers", "haclient"), ports),
                 watchdog);
         try {
             var _ = new MembershipSettings(settings.node(), peers, folders.data(), security,
@@ -219,12 +221,12 @@ public final class SettingsFile {
         return device;
     }
 
-    private Optional<HostPort> roles() {
-        var text = values.getOrDefault("roles", "");
+    private Optional<HostPort> address(String key) {
+        var text = values.getOrDefault(key, "");
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(HostPort.parse(text));
         } catch (IllegalArgumentException e) {
-            problemAt("roles", String.valueOf(e.getMessage()));
+            problemAt(key, String.valueOf(e.getMessage()));
             return Optional.empty();
         }
     }

@@ -58,7 +58,8 @@ final class StateLimit {
         return from == 0
                 ? state
                 : state.withCib(
-                        new VersionedConfiguration(cib.version(), cib.current(), fits, cib.removed()));
+                        new VersionedConfiguration(cib.version(), cib.current(), fits, cib.removed(),
+                                cib.access()));
     }
 
     private int size(ConfigurationChange change) {

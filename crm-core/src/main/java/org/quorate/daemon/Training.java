@@ -1,5 +1,6 @@
 package org.quorate.daemon;
 
+import org.quorate.daemon.ports.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ServerSocket;
@@ -134,8 +135,9 @@ final class Training {
         for (var node : NODES) {
             all.add(new DaemonSettings("training", node, peers,
                     new DaemonSettings.Folders(setup.dataFolder(node),
-                            folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder()),
-                    setup.security(node), Tracking.MARKS, new DaemonSettings.Access("", Optional.empty()),
+                            folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder(),
+                            Path.of("")),
+                    setup.security(node), Tracking.MARKS, new DaemonSettings.Access("", Ports.Wanted.NONE),
                     Optional.empty()));
         }
         return all;

@@ -81,6 +81,6 @@ public record StopgapPlan(Optional<Transition> transition, Instant nextLook) {
         var cib = copy.cib();
         return copy
                 .withCib(new VersionedConfiguration(cib.version(), configuration.withConstraints(constraints),
-                        cib.history(), cib.removed()));
+                        cib.history(), cib.removed(), cib.access()));
     }
 }

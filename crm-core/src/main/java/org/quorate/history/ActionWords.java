@@ -1,5 +1,9 @@
 package org.quorate.history;
 
+import org.quorate.model.Durations;
+import org.quorate.model.EnumWords;
+import org.quorate.state.Access;
+import org.quorate.state.Command;
 import org.quorate.state.Work;
 
 /** Formats actions as text. */
@@ -44,5 +48,24 @@ public final class ActionWords {
             case MIGRATE_TO -> "migrating from ";
             case MIGRATE_FROM -> "migrating to ";
         }) + run.node();
+    }
+
+    static String of(Access.Change change) {
+        return switch (change) {
+            case Access.ConfirmAcl() -> "ACLs are enforced whenever enable-acl=true";
+            case Access.Grant(var name, var token, _) -> "token " + name + " is made, with the "
+                    + "right " + EnumWords.word(token.right());
+            case Access.Revoke(var name) -> "token " + name + " is revoked";
+        };
+    }
+
+    public static String of(Command.Drill drill) {
+        return switch (drill.mishap()) {
+            case SERVICE -> "the processes of " + drill.resource() + " on " + drill.node() + " are killed";
+            case DAEMON -> "the daemon of " + drill.node() + " is killed, and started again";
+            case SILENCE -> "the heartbeats of " + drill.node() + " are dropped "
+                    + "for " + Durations.text(drill.length());
+            case FENCE -> drill.node() + " is fenced";
+        };
     }
 }

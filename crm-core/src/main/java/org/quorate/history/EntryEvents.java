@@ -2,8 +2,10 @@ package org.quorate.history;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.agent.ExitCode;
 import org.quorate.decision.Explain;
 import org.quorate.history.HistoryEvent.Fact;
@@ -28,6 +30,9 @@ import org.quorate.state.Work;
 
 /** Turns a log entry into events. Every node applies the same log, so every node gets the same events. */
 public final class EntryEvents {
+
+    /** The transient attributes by which an operator gives an order. Agents set the others. */
+    private static final Set<String> ORDERS = Set.of("standby", "maintenance", "terminate");
 
     private final AppliedEntry entry;
     private final int mostActions;
@@ -55,15 +60,14 @@ public final class EntryEvents {
         switch (command) {
             case Command.EditConfiguration edit -> events.add(event(Kind.CONFIGURATION,
                     "configuration " + entry.after().cib().version() + ", by " + who(edit.origin())));
-            case Command.NodeJoined(var node, var incarnation, _, _, _) ->
-                node(node, "joined (incarnation " + incarnation + ")");
+            case Command.NodeJoined joined -> node(joined.node(), "joined");
             case Command.NodeLost lost -> lost(lost);
             case Command.NodeLeaving(var node, _, _) ->
                 node(node, "is leaving: its resources are moved away first");
             case Command.NodeRestarting(var node, _, var window, _) -> node(node,
                     "restarts its daemon while its resources keep running; it has " + Durations.text(window));
             case Command.NodeLeft(var node, _, _) -> node(node, "left");
-            case Command.TurnOnGraces _ -> routine("graces are on");
+            case Command.TurnOnGraces _ -> routine("graces are on" + by());
             case Command.TermsTaken taken -> routine("node " + taken.node() + " has taken its terms"
                     + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));
             case Command.SilenceNoted(var node, _, var silence, _) ->
@@ -76,8 +80,15 @@ public final class EntryEvents {
             case Command.ActionResults(var results, _) -> results.stream()
                     .filter(result -> isEndedBy(result, entry.before(), entry.after())).forEach(this::tell);
             case Command.MonitorChanged changed -> monitored(changed);
-            case Command.SetAttributes set -> events.add(event(Kind.ROUTINE,
-                    "attributes of " + set.node() + ": " + set.values().keySet()).on(set.node()));
+            case Command.SetAttributes set -> events.add(event(
+                    by().isEmpty() || Collections.disjoint(set.values().keySet(), ORDERS)
+                            ? Kind.ROUTINE
+                            : Kind.REQUEST,
+                    "attributes of " + set.node() + ": " + set.values().keySet() + by()).on(set.node()));
+            case Command.ChangeAccess change ->
+                events.add(event(Kind.REQUEST, ActionWords.of(change.change()) + by()));
+            case Command.Drill drill ->
+                events.add(event(Kind.REQUEST, "drill: " + ActionWords.of(drill) + by()).on(drill.node()));
             case Command.Forget forget -> forgotten(forget);
             case Command.MoveResource move -> request(move.resource(), "is to move to " + move.to());
             case Command.RestartResource restart -> request(restart.resource(), "is to be restarted");
@@ -103,7 +114,7 @@ public final class EntryEvents {
     }
 
     private void lost(Command.NodeLost lost) {
-        var text = "node " + lost.node() + " is lost (incarnation " + lost.incarnation() + "): " + lost.why();
+        var text = "node " + lost.node() + " is lost: " + lost.why();
         var detection = Owners.timings(entry.before().configuration()).failureDetection();
         events.add(event(Kind.NODE_LOST, text).on(lost.node())
                 .with(Fact.UNNOTICED, Durations.text(detection)));
@@ -123,8 +134,12 @@ public final class EntryEvents {
     private void forgotten(Command.Forget forget) {
         var text = EnumWords.word(forget.what()) + " of " + all(forget.resources(), "all resources") + " on "
                 + all(forget.nodes(), "all nodes");
-        events.add(event(Kind.REQUEST, text).about(
+        events.add(event(Kind.REQUEST, text + by()).about(
                 forget.resources().stream().flatMap(id -> entry.family(id).stream()).distinct().toList()));
+    }
+
+    private String by() {
+        return entry.notes().author().isEmpty() ? "" : ", by " + entry.notes().author();
     }
 
     private static String who(ConfigurationChange.Origin origin) {
@@ -261,7 +276,7 @@ public final class EntryEvents {
     }
 
     private void request(ResourceId resource, String text) {
-        events.add(event(Kind.REQUEST, resource + " " + text).about(entry.family(resource)));
+        events.add(event(Kind.REQUEST, resource + " " + text + by()).about(entry.family(resource)));
     }
 
     private void routine(String text) {

@@ -11,13 +11,18 @@ import org.quorate.state.ActionId;
  *
  * @param dc the DC, if it proposed the entry; else empty
  * @param outputs the last lines of the agents that failed, by {@link #key}
+ * @param author who has asked for the entry, as in {@code ann on n1}; empty if no caller of the API has
  */
-public record EntryNotes(String dc, Map<String, String> outputs) {
+public record EntryNotes(String dc, Map<String, String> outputs, String author) {
 
     public static final EntryNotes NONE = new EntryNotes("", Map.of());
 
     public EntryNotes {
         outputs = Collections.unmodifiableSortedMap(new TreeMap<>(outputs));
+    }
+
+    public EntryNotes(String dc, Map<String, String> outputs) {
+        this(dc, outputs, "");
     }
 
     public static String key(ActionId action) {

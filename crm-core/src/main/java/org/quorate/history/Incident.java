@@ -2,7 +2,9 @@ package org.quorate.history;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import org.quorate.model.Durations;
 
 /**
  * A failure and the events of its recovery.
@@ -20,6 +22,30 @@ public record Incident(long number, List<HistoryEvent> timeline, int omitted, Li
 
     public HistoryEvent cause() {
         return timeline.getFirst();
+    }
+
+    /**
+     * How long at least one resource did not serve, as far as the outages have ended. It includes the time in
+     * which a lost node was silent before the cluster noticed.
+     */
+    public Duration outage() {
+        var sum = Duration.ZERO;
+        var counted = Instant.MIN;
+        var ended = outages.stream().filter(one -> one.end() == End.RECOVERED || one.end() == End.DELETED)
+                .sorted(Comparator.comparing(Outage::from)).toList();
+        for (var outage : ended) {
+            var end = outage.from().plus(outage.length());
+            if (end.isAfter(counted)) {
+                sum = sum.plus(
+                        Duration.between(outage.from().isAfter(counted) ? outage.from() : counted, end));
+                counted = end;
+            }
+        }
+        boolean wasUnnoticed = cause().kind() == HistoryEvent.Kind.NODE_LOST && !ended.isEmpty()
+                && !ended.getFirst().from().isBefore(cause().at());
+        return wasUnnoticed
+                ? sum.plus(Durations.parse(cause().fact(HistoryEvent.Fact.UNNOTICED)).orElse(Duration.ZERO))
+                : sum;
     }
 
     /**

@@ -40,7 +40,7 @@ public final class Incidents {
 
     private Optional<HistoryEvent> lastCommit = Optional.empty();
 
-    private Incidents(Consumer<Incident> reader) {
+    Incidents(Consumer<Incident> reader) {
         this.reader = reader;
     }
 
@@ -48,8 +48,13 @@ public final class Incidents {
     public static void read(EventSource source, Consumer<Incident> reader) {
         var incidents = new Incidents(reader);
         source.read(Instant.MIN, incidents::take);
-        incidents.recent.values().forEach(each -> each.close(reader));
-        incidents.open.forEach(each -> each.close(reader));
+        incidents.readUnfinished(reader);
+    }
+
+    /** Passes on those that later events may still change, as they are now. */
+    void readUnfinished(Consumer<Incident> other) {
+        recent.values().forEach(each -> each.close(other));
+        open.forEach(each -> each.close(other));
     }
 
     private void followQuorum(HistoryEvent event) {
@@ -62,7 +67,7 @@ public final class Incidents {
         }
     }
 
-    private void take(HistoryEvent event) {
+    void take(HistoryEvent event) {
         followQuorum(event);
         boolean isTaken = false;
         for (var each = open.iterator(); each.hasNext();) {

@@ -20,7 +20,7 @@ import org.quorate.state.NodeStatus;
 /**
  * The events that the history keeps for a log entry: those of the {@link EntryEvents}, and when each resource
  * stopped or began to serve. A resource serves while it is active on some node. A promotable one must be
- * promoted.
+ * promoted. A fence device serves no client.
  */
 public final class RecordedEvents {
 
@@ -47,7 +47,7 @@ public final class RecordedEvents {
         }
         if (entry.command() instanceof Command.NodeJoined joined && isStillMember(joined.node())) {
             add(HistoryEvent.of(event.index(), event.at(), Kind.NODE_LOST, "node " + joined.node()
-                    + " was away without leaving: its daemon ended, or its lease ran out").on(joined.node()),
+                    + " was away without leaving: its daemon ended, or it lost contact").on(joined.node()),
                     entry.before().resources().keySet());
         }
         if (event.kind() == Kind.NODE_LOST) {
@@ -108,6 +108,9 @@ public final class RecordedEvents {
     }
 
     private void note(HistoryEvent cause, Kind kind, ResourceId id, String text) {
+        if (entry.before().definition(id).filter(Resource.Primitive::isFenceDevice).isPresent()) {
+            return;
+        }
         // An outage begins when the stop begins, and includes the duration of a failed start.
         var at = kind == Kind.DOWN && !cause.fact(Fact.OPERATION).equals("monitor")
                 ? cause.at().minus(Durations.parse(cause.fact(Fact.TOOK)).orElse(Duration.ZERO))

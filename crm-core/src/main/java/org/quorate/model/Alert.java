@@ -48,10 +48,11 @@ public record Alert(String id, String path, String recipient, Map<String, String
 
     /**
      * Whether the alert selects the event, which is given as the variables for an alert agent. By default,
-     * all events but attribute changes are selected.
+     * all events but attribute changes are selected. Quorum counts among the nodes' events.
      */
     public boolean wants(Map<String, String> event) {
-        var kind = event.getOrDefault("kind", "");
+        var own = event.getOrDefault("kind", "");
+        var kind = own.equals("quorum") ? "node" : own.equals("blocked") ? "resource" : own;
         return select.isEmpty()
                 ? !kind.equals("attribute")
                 : select.stream().filter(one -> one.name().startsWith("select_" + kind))

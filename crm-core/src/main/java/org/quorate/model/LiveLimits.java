@@ -34,13 +34,12 @@ public final class LiveLimits {
         return limits.problems;
     }
 
-    /** Warns of sections that are stored but have no effect, such as ACLs. */
+    /** Warns of sections that are stored but have no effect. */
     public static List<Problem> warnings(Configuration configuration) {
         return configuration.extras().elements().stream()
-                .filter(kept -> !EFFECTIVE.contains(kept.name()) && !kept.name().equals("alerts"))
-                .map(kept -> new Problem("xml " + kept.name(), "is stored but has no effect"
-                        + (kept.name().equals("acls") ? "; 'callers' in quorated.conf controls access" : "")))
-                .toList();
+                .filter(kept -> !EFFECTIVE.contains(kept.name())
+                        && !List.of("alerts", "acls").contains(kept.name()))
+                .map(kept -> new Problem("xml " + kept.name(), "is stored but has no effect")).toList();
     }
 
     private void refuse(String path, String why) {

@@ -8,6 +8,8 @@ public enum CrmExit {
     NOT_QUORATE(2),
     /** Pacemaker has the option, but it is not supported here. */
     NOT_IMPLEMENTED(3),
+    /** The caller lacks the right. */
+    INSUFFICIENT_PRIV(4),
     /** The command line is wrong. */
     USAGE(64),
     /** The input, such as XML, is invalid. */

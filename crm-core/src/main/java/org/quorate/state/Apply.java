@@ -62,7 +62,8 @@ public final class Apply {
             case Command.VoterAdmitted admitted -> VoterChanges.admitted(state, admitted);
             case Command.FormPair form -> Pairs.formed(state, form);
             case Command.WentAlone went -> Pairs.wentAlone(state, went);
-            case Command.Inquiry _,Command.InquiryAnswered _ -> Applied.noted(state);
+            case Command.ChangeAccess change -> Access.changed(state, change.change());
+            case Command.Inquiry _,Command.InquiryAnswered _,Command.Drill _ -> Applied.noted(state);
             case Command.VotersSettled settled -> VoterChanges.settled(state, settled);
         };
     }

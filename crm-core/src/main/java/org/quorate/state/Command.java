@@ -32,6 +32,19 @@ public sealed interface Command {
         String key();
     }
 
+    /** Changes who may call the API. Nodes below {@link FeatureLevel#ACCESS} cannot read it. */
+    record ChangeAccess(String key, Access.Change change, Instant at) implements Asked {}
+
+    /**
+     * Has one run of a daemon harm its node for a drill. It changes no state, and needs
+     * {@link FeatureLevel#ACCESS} too.
+     *
+     * @param resource empty unless a service is killed
+     * @param length of a silence
+     */
+    record Drill(String key, Mishap mishap, NodeName node, String life, String resource, Duration length,
+            Instant at) implements Asked {}
+
     /**
      * Changes the configuration. All edits are applied, or none.
      *

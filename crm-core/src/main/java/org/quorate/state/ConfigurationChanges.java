@@ -59,7 +59,7 @@ final class ConfigurationChanges {
                 edits(state, edit)));
         var after = state.withCib(new VersionedConfiguration(cib.version() + 1, configuration,
                 SealedHistory.of(history, cib.current(), configuration),
-                removed(state, configuration)));
+                removed(state, configuration), cib.access()));
         return Applied.relevant(SameParameters.taken(TakeoverWaits.reconfigured(state, after), edit.same()));
     }
 

@@ -37,8 +37,11 @@ public final class FeatureLevel {
     public static final int PAIRS = 9;
     /** Keys that change, signed entries and restricted arbiters. */
     public static final int KEYRING = 10;
+    /** Tokens, enforced ACLs and drills. */
+    public static final int ACCESS = 11;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = KEYRING;
+    public static final int NEWEST = ACCESS;
 
     private FeatureLevel() {}
 
@@ -67,6 +70,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (!state.cib().access().equals(Access.NONE)) {
+            return ACCESS;
+        }
         if (state.voters().isBeyondGraces()) {
             return PAIRS;
         }

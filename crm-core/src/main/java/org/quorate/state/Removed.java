@@ -30,7 +30,8 @@ final class Removed {
         }
         return state.withResources(kept)
                 .withCib(
-                        new VersionedConfiguration(cib.version(), cib.current(), cib.history(), definitions));
+                        new VersionedConfiguration(cib.version(), cib.current(), cib.history(), definitions,
+                                cib.access()));
     }
 
     /** The resources with a pending action, which still need their definitions. */

@@ -12,13 +12,13 @@ import org.quorate.model.Resource;
  * @param removed primitives that left the configuration while they may still run somewhere
  */
 public record VersionedConfiguration(long version, Configuration current, List<ConfigurationChange> history,
-        List<Resource.Primitive> removed) {
+        List<Resource.Primitive> removed, Access access) {
 
     /** How many changes are kept. */
     public static final int HISTORY = 100;
 
     public static final VersionedConfiguration EMPTY = new VersionedConfiguration(0, Configuration.EMPTY,
-            List.of(), List.of());
+            List.of(), List.of(), Access.NONE);
 
     public VersionedConfiguration {
         history = List.copyOf(history.subList(Math.max(0, history.size() - HISTORY), history.size()));

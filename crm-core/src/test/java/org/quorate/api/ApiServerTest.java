@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.api.Caller.Right;
 
 class ApiServerTest {
 
@@ -127,12 +126,12 @@ class ApiServerTest {
         var groups = Files.writeString(folder.resolve("group"), "root:x:0:\nhaclient:x:105:ann,bob\n");
         var callers = new Callers("haclient", "quorate", groups);
 
-        assertThat(callers.of("root", "root").right()).isEqualTo(Right.EVERYTHING);
-        assertThat(callers.of("quorate", "users").right()).isEqualTo(Right.EVERYTHING);
-        assertThat(callers.of("bob", "users").right()).isEqualTo(Right.EVERYTHING);
-        assertThat(callers.of("eve", "haclient").right()).isEqualTo(Right.EVERYTHING);
-        assertThat(callers.of("eve", "users").right()).isEqualTo(Right.NOTHING);
-        assertThat(callers.of("an", "root").right()).isEqualTo(Right.NOTHING);
+        assertThat(callers.admits(callers.of("root", "root"))).isTrue();
+        assertThat(callers.admits(callers.of("quorate", "users"))).isTrue();
+        assertThat(callers.admits(callers.of("bob", "users"))).isTrue();
+        assertThat(callers.admits(callers.of("eve", "haclient"))).isTrue();
+        assertThat(callers.admits(callers.of("eve", "users"))).isFalse();
+        assertThat(callers.admits(callers.of("an", "root"))).isFalse();
     }
 
     @Test

@@ -218,6 +218,8 @@ public final class FakeControl implements ClusterControl {
         return new PlainVault();
     }
 
+    final List<String> authors = new ArrayList<>();
+
     /** The nodes that lag behind. */
     Set<NodeName> late = Set.of();
 
@@ -227,7 +229,8 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public synchronized CompletionStage<Answer> submit(Command command, Duration limit) {
+    public synchronized CompletionStage<Answer> submit(Command command, String author, Duration limit) {
+        authors.add(author);
         return CompletableFuture.completedFuture(agrees
                 ? new Answer.Said(apply(command))
                 : new Answer.NotAgreed("no quorum"));

@@ -1,9 +1,15 @@
 package org.quorate.api;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.quorate.daemon.ports.ApiCertificates;
+import org.quorate.executor.PlainVault;
 import org.quorate.membership.NodeName;
+import org.quorate.metrics.Metrics;
+import org.quorate.state.Access;
 
 /** Keys that only count their rotations. */
 public final class FakeKeys implements ClusterKeys {
@@ -15,6 +21,16 @@ public final class FakeKeys implements ClusterKeys {
     public Rotated rotate(Arbiters restricting) {
         generation++;
         return new Rotated(generation, 0, List.of());
+    }
+
+    @Override
+    public Access.Authority newAuthority() {
+        return ApiCertificates.newAuthority(new PlainVault());
+    }
+
+    @Override
+    public Optional<Metrics.Validity> certificate() {
+        return Optional.of(new Metrics.Validity(Instant.EPOCH, Instant.EPOCH.plusSeconds(60)));
     }
 
     @Override

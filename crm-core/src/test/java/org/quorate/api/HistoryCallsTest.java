@@ -1,5 +1,7 @@
 package org.quorate.api;
 
+import org.quorate.access.Rights;
+import org.quorate.state.Access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -37,8 +39,9 @@ class HistoryCallsTest {
     private String get(String call, String query) throws InterruptedException {
         Reply reply;
         try {
-            reply = routes.answer(new Call(new Caller("ann", Caller.Right.EVERYTHING), HttpRequest.of("GET",
-                    "/v1/history/" + call + "?" + query, new byte[0], HttpRequest.After.KEEP)));
+            reply = routes
+                    .answer(new Call(new Caller("ann", Rights.of(Access.Right.ADMIN)), HttpRequest.of("GET",
+                            "/v1/history/" + call + "?" + query, new byte[0], "")));
         } catch (CallRefusal refusal) {
             reply = refusal.reply();
         }

@@ -36,7 +36,7 @@ class RoleServerTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     @AutoClose
-    private final RoleServer server = RoleServer.start(new HostPort("127.0.0.1", 0), control);
+    private final TcpPort server = RoleServer.start(new HostPort("127.0.0.1", 0), control);
 
     RoleServerTest() throws IOException {}
 

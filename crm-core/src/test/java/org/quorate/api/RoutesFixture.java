@@ -1,11 +1,12 @@
 package org.quorate.api;
 
+import org.quorate.access.Rights;
+import org.quorate.state.Access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.InstantSource;
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.api.Caller.Right;
 import org.quorate.api.DecisionView.Judgement;
 import org.quorate.api.DecisionView.NodeScore;
 import org.quorate.codec.JsonAt;
@@ -46,8 +47,8 @@ abstract class RoutesFixture {
 
     private Reply answer(String method, String target, String body) {
         try {
-            return routes.answer(new Call(new Caller("ann", Right.EVERYTHING),
-                    HttpRequest.of(method, target, body.getBytes(UTF_8), HttpRequest.After.KEEP)));
+            return routes.answer(new Call(new Caller("ann", Rights.of(Access.Right.ADMIN)),
+                    HttpRequest.of(method, target, body.getBytes(UTF_8), "")));
         } catch (CallRefusal refusal) {
             return refusal.reply();
         } catch (InterruptedException e) {

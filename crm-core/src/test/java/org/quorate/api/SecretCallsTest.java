@@ -1,5 +1,7 @@
 package org.quorate.api;
 
+import org.quorate.access.Rights;
+import org.quorate.state.Access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +13,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.api.Caller.Right;
 import org.quorate.codec.JsonAt;
 import org.quorate.executor.PlainVault;
 import org.quorate.membership.Incarnation;
@@ -39,8 +40,8 @@ class SecretCallsTest {
 
     private Reply post(String path, String body) {
         try {
-            return routes.answer(new Call(new Caller("ann", Right.EVERYTHING),
-                    HttpRequest.of("POST", path, body.getBytes(UTF_8), HttpRequest.After.KEEP)));
+            return routes.answer(new Call(new Caller("ann", Rights.of(Access.Right.ADMIN)),
+                    HttpRequest.of("POST", path, body.getBytes(UTF_8), "")));
         } catch (CallRefusal refusal) {
             return refusal.reply();
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package org.quorate.codec;
 
+import org.quorate.state.Access;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ final class RandomValues {
     ClusterState state() {
         return new ClusterState(new Position(number(), number(), random.nextInt(2)),
                 new VersionedConfiguration(number(), configuration(), some(this::change),
-                        some(this::primitive)),
+                        some(this::primitive), Access.NONE),
                 map(this::node, this::nodeStatus), map(this::id, this::resourceStatus),
                 new Progress(transition(), map(this::actionId, () -> one(Progress.Ending.values()))),
                 some(() -> new Fencing(node(), text(), one(Progress.Ending.values()), instant())),

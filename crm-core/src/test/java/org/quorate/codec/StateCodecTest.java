@@ -1,5 +1,6 @@
 package org.quorate.codec;
 
+import org.quorate.state.Access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -94,7 +95,7 @@ class StateCodecTest {
         }
         var state = ClusterState.EMPTY.withResources(resources).withCib(
                 new VersionedConfiguration(1, Configuration.EMPTY.withResources(configured), List.of(),
-                        List.of()));
+                        List.of(), Access.NONE));
 
         var bytes = StateCodec.encode(state);
 

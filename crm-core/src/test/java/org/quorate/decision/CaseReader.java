@@ -1,5 +1,6 @@
 package org.quorate.decision;
 
+import org.quorate.state.Access;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,7 +146,8 @@ final class CaseReader {
         facts.forEach(this::fact);
         var transitionNow = new Transition(transition, 90, NOON.minusSeconds(10), List.copyOf(actions));
         var state = ClusterState.EMPTY.withPosition(new Position(100, 100))
-                .withCib(new VersionedConfiguration(1, config, List.of(), configuration.removed()))
+                .withCib(new VersionedConfiguration(1, config, List.of(), configuration.removed(),
+                        Access.NONE))
                 .withResources(resources).withProgress(new Progress(transitionNow, endings));
         for (var entry : nodes.entrySet()) {
             state = state.with(entry.getKey(), entry.getValue());

@@ -200,7 +200,8 @@ class SchedulerPropertyTest {
         Collections.shuffle(shuffled, random);
         var other = state.withCib(new org.quorate.state.VersionedConfiguration(1,
                 state.configuration().withConstraints(shuffled), state.cib().history(), state.cib()
-                        .removed()));
+                        .removed(),
+                state.cib().access()));
 
         assertThat(shape(Scheduler.schedule(other, CaseReader.NOON)))
                 .isEqualTo(shape(Scheduler.schedule(state, CaseReader.NOON)));

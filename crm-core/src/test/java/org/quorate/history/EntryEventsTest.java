@@ -84,7 +84,7 @@ class EntryEventsTest {
 
         assertThat(told(loss)).singleElement().satisfies(line -> {
             assertThat(line.kind()).isEqualTo(Kind.NODE_LOST);
-            assertThat(line.text()).startsWith("node n1 is lost (incarnation 1)");
+            assertThat(line.text()).startsWith("node n1 is lost: ");
         });
         story.apply(loss);
         assertThat(told(loss)).isEmpty();

@@ -98,12 +98,12 @@ class LiveLimitsTest {
 
     @Test
     void warnsOfSectionsWithoutEffect() {
-        var acls = Configuration.EMPTY.withExtras(Extras.NONE.with(OpaqueElement.of("acls")));
+        var odd = Configuration.EMPTY.withExtras(Extras.NONE.with(OpaqueElement.of("oddities")));
         var unread = Configuration.EMPTY.withExtras(Extras.NONE.with(
                 OpaqueElement.of("resources").withChildren(List.of(OpaqueElement.of("odd", "id", "x")))));
 
-        assertThat(LiveLimits.warnings(acls)).extracting(Problem::path).containsExactly("xml acls");
-        assertThat(paths(acls)).isEmpty();
+        assertThat(LiveLimits.warnings(odd)).extracting(Problem::path).containsExactly("xml oddities");
+        assertThat(paths(odd)).isEmpty();
         assertThat(paths(unread)).containsExactly("xml odd");
     }
 }

@@ -100,14 +100,19 @@ public final class ClusterUnderTest implements AutoCloseable {
     private static ClusterUnderTest start(ClusterUnderTest made, Preparation preparation) throws IOException {
         made.prepareWith(preparation);
         try {
-            made.startStoppedDaemons(new TreeMap<>());
-            made.raiseFailureDetection();
-            made.mend();
+            made.begin();
             return made;
         } catch (IOException | AssertionError e) {
             made.close();
             throw e;
         }
+    }
+
+    /** Starts the daemons of a cluster that is set up, and waits until it has settled. */
+    public void begin() throws IOException {
+        startStoppedDaemons(new TreeMap<>());
+        raiseFailureDetection();
+        mend();
     }
 
     /** Sets the preparation that runs on a node before each start of its daemon. */

@@ -259,7 +259,7 @@ class FailoverIT {
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
                             "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair",
-                            "postgresql-paf");
+                            "postgresql-paf", "monitoring");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }

@@ -118,20 +118,6 @@ class OperatorIT {
     }
 
     @Test
-    void accessRulesAreStoredWithAWarningAndShownAsUnsafe() throws IOException {
-        dummy("unprotected");
-        assertThat(test.crm(first, "configure", "role", "reader", "read", "cib").text()).contains("warning:",
-                "no effect");
-        test.crm(first, "configure", "property", "enable-acl=true");
-        try {
-            assertThat(test.crm(first, "status").text()).contains("UNSAFE: enable-acl=true");
-        } finally {
-            test.crm(first, "configure", "unset", "property", "enable-acl");
-            test.crm(first, "configure", "delete", "reader");
-        }
-    }
-
-    @Test
     void aResourceWithAllowMigrateMigratesLive() throws IOException {
         dummy("guest", "meta", "allow-migrate=true");
         var to = test.another(test.active("guest"));

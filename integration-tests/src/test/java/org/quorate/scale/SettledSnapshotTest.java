@@ -1,5 +1,6 @@
 package org.quorate.scale;
 
+import org.quorate.state.Access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -67,7 +68,8 @@ class SettledSnapshotTest {
             }
         }
         return new ClusterState(ClusterState.EMPTY.position(),
-                new VersionedConfiguration(1, configuration, List.of(), List.of()), nodes, resources,
+                new VersionedConfiguration(1, configuration, List.of(), List.of(), Access.NONE), nodes,
+                resources,
                 Progress.NONE, List.of(), ClusterState.EMPTY.keys(), ClusterState.EMPTY.voters());
     }
 

@@ -14,20 +14,20 @@ import org.quorate.history.RecordedEvents;
  * Stores the events. A frame holds the events of one log entry, one per line, and has the entry's index as
  * its number.
  */
-record EventJournal(Journal journal, LastDurations durations) {
+record EventJournal(Journal journal, RecentEvents recent) {
 
     private static final String DAMAGED = "a file of the history is damaged";
-    /** How many bytes of the newest events are read at startup, to learn the durations of operations. */
+    /** How many bytes of the newest events are read at startup, for {@link RecentEvents}. */
     private static final long RECALLED_BYTES = 256 << 10;
 
-    void recallDurations() throws IOException {
+    void recall() throws IOException {
         var segments = journal.segments();
         int first = segments.size();
         for (long bytes = 0; first > 0 && bytes < RECALLED_BYTES; first--) {
             bytes += segments.get(first - 1).size();
         }
         for (var segment : segments.subList(first, segments.size())) {
-            read(segment, durations::note);
+            read(segment, recent::note);
         }
     }
 
@@ -43,7 +43,7 @@ record EventJournal(Journal journal, LastDurations durations) {
                     : "this node was away, or could not write its history"));
         }
         events.addAll(RecordedEvents.of(entry));
-        events.forEach(durations::note);
+        events.forEach(recent::note);
         var lines = events.stream().map(HistoryJson::json).toList();
         journal.add(lines.isEmpty()
                 ? JournalFrame.mark(entry.index(), at)
@@ -52,6 +52,7 @@ record EventJournal(Journal journal, LastDurations durations) {
 
     /** Records an event that is not in the log. */
     void recordLocal(HistoryEvent event) throws IOException {
+        recent.note(event);
         journal.add(JournalFrame.ofLines(journal.lastNumber(), event.at(), List.of(HistoryJson.json(event))));
     }
 

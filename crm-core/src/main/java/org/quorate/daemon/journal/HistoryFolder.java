@@ -24,7 +24,7 @@ final class HistoryFolder {
     HistoryFolder(Path folder, HistoryLimits limits) {
         this.folder = folder;
         this.limits = limits;
-        events = new EventJournal(new Journal(folder, "events", limits.journalBytes()), new LastDurations());
+        events = new EventJournal(new Journal(folder, "events", limits.journalBytes()), new RecentEvents());
         versions = new VersionJournal(new Journal(folder, "versions", limits.journalBytes()),
                 limits.versions());
         states = new StateJournal(new Journal(folder, "states", limits.journalBytes()));

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.api.ClusterHistory;
 import org.quorate.history.AppliedEntry;
 import org.quorate.history.ConfigurationVersion;
+import org.quorate.history.Failovers;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
@@ -61,7 +62,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         this.writer = writer;
         folder = new HistoryFolder(path, limits);
         write(folder::load);
-        submit(0, () -> write(folder.events::recallDurations));
+        submit(0, () -> write(folder.events::recall));
     }
 
     /** Opens the store and never fails. The folder is created with the first entry. */
@@ -91,7 +92,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         newest = entry;
     }
 
-    /** Queues an event that only this node knows. Thread-safe. */
+    @Override
     public void recordLocal(HistoryEvent event) {
         queue(0, () -> folder.events.recordLocal(event));
     }
@@ -144,8 +145,13 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
     }
 
     @Override
-    public Optional<Duration> lastDuration(Work.Run run) {
-        return folder.events.durations().of(run);
+    public Optional<Duration> lastDuration(Work work) {
+        return folder.events.recent().duration(work);
+    }
+
+    @Override
+    public Failovers.Tally failovers() {
+        return folder.events.recent().failovers();
     }
 
     @Override

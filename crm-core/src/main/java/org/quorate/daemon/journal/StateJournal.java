@@ -66,7 +66,8 @@ final class StateJournal {
     private void checkpoint(ClusterState state, Instant at) throws IOException {
         var cib = state.cib();
         var bare = state
-                .withCib(new VersionedConfiguration(cib.version(), cib.current(), List.of(), cib.removed()));
+                .withCib(new VersionedConfiguration(cib.version(), cib.current(), List.of(), cib.removed(),
+                        cib.access()));
         var snapshot = new StateCodec.Snapshot(bare, Json.object().put("dc", dc).done());
         journal.begin(JournalFrame.of(state.position().index(), at, out -> StateCodec.write(snapshot, out)));
         commands = 0;

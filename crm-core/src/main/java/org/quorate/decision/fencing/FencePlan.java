@@ -15,8 +15,10 @@ import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.OptionCatalog;
+import org.quorate.model.ResourceId;
 import org.quorate.rules.BooleanWords;
 import org.quorate.state.Activity;
 import org.quorate.state.Claims;
@@ -163,6 +165,12 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
                         Reason.of(Reason.Kind.FENCING, "node", node.value(), "why", "it was asked for"));
             }
         });
+    }
+
+    /** The devices behind the name that a fencing has. */
+    public static List<ResourceId> devices(Configuration configuration, ResourceId method, NodeName target) {
+        return Topology.against(configuration, target).stream().filter(level -> level.name().equals(method))
+                .map(FenceMethod::devices).findFirst().orElse(List.of(method));
     }
 
     /** One attempt: the devices, and the node that runs them. */

@@ -2,34 +2,21 @@ package org.quorate.decision.rehearsal;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
+import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
 /** Predicts what a command would do to running resources, and how long their service would be interrupted. */
 public final class Forecast {
-
-    private final ClusterState before;
-
-    private final Function<Run, Optional<Duration>> recorded;
-    /** The simulated actions of each resource, in order. */
-    private final Map<ResourceId, List<Played>> played = new LinkedHashMap<>();
-
-    private Duration elapsed = Duration.ZERO;
 
     /**
      * What happens to one resource.
@@ -47,10 +34,7 @@ public final class Forecast {
 
     private record Played(Run run, Duration begins, Duration ends) {}
 
-    private Forecast(ClusterState before, Function<Run, Optional<Duration>> recorded) {
-        this.before = before;
-        this.recorded = recorded;
-    }
+    private Forecast() {}
 
     /**
      * The effects of the command; none if it would be refused.
@@ -58,40 +42,22 @@ public final class Forecast {
      * @param recorded the last duration of an operation that the state does not keep, such as a stop
      */
     public static List<Effect> of(ClusterState state, Command command,
-            Function<Run, Optional<Duration>> recorded) {
+            Function<Work, Optional<Duration>> recorded) {
         var rehearsal = new Rehearsal(state, command.at(), List.of());
         if (rehearsal.apply(command) instanceof Outcome.Accepted) {
             rehearsal.settle();
         }
-        var forecast = new Forecast(state, recorded);
-        rehearsal.transitions().forEach(forecast::time);
-        return forecast.played.entrySet().stream()
+        var played = new LinkedHashMap<ResourceId, List<Played>>();
+        for (var timed : new Timeline(state, recorded).of(rehearsal, Duration.ZERO, _ -> Duration.ZERO)) {
+            if (timed.work() instanceof Run run) {
+                played.computeIfAbsent(run.resource(), _ -> new ArrayList<>())
+                        .add(new Played(run, timed.begins(), timed.ends()));
+            }
+        }
+        return played.entrySet().stream()
                 .filter(one -> state.resource(one.getKey()).nodes().values().stream()
                         .anyMatch(known -> known.activity() instanceof Activity.Active))
                 .map(one -> effect(one.getKey(), one.getValue())).toList();
-    }
-
-    private void time(List<Action> transition) {
-        var start = elapsed;
-        var ends = new HashMap<ActionId, Duration>();
-        for (var action : transition) {
-            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
-                    .max(Duration::compareTo).orElse(start);
-            var end = begins;
-            if (action.work() instanceof Run run && run.task() != Task.MONITOR && run.task() != Task.NOTIFY) {
-                end = begins.plus(lastTime(run));
-                played.computeIfAbsent(run.resource(), _ -> new ArrayList<>())
-                        .add(new Played(run, begins, end));
-            }
-            ends.put(action.id(), end);
-        }
-        elapsed = ends.values().stream().max(Duration::compareTo).orElse(start);
-    }
-
-    private Duration lastTime(Run run) {
-        return before.resource(run.resource()).nodes().values().stream()
-                .flatMap(known -> Stream.ofNullable(known.operations().get(run.key()))).map(OpRecord::took)
-                .max(Duration::compareTo).or(() -> recorded.apply(run)).orElse(Duration.ZERO);
     }
 
     /** The stop after a live migration does not interrupt the service. */

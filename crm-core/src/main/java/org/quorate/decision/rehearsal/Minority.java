@@ -15,9 +15,11 @@ import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.Claims;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Maintenance;
 import org.quorate.state.Outcome;
+import org.quorate.state.Owners;
 import org.quorate.state.Pairs;
 import org.quorate.state.Reason;
 import org.quorate.state.Stopgaps;
@@ -65,15 +67,22 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
         if (Pairs.isOut(state, self, peer.get())) {
             return goAlone(self, Warrant.OUT, "");
         }
-        var shots = Shots.at(state, self, peer.get(), now);
+        var shots = Shots.at(state, self, peer.get(), now).stream()
+                .filter(shot -> rehearsal.works(shot.name(), peer.get())).toList();
         if (shots.isEmpty() || Shots.isShielded(state, peer.get(), now)) {
             return false;
         }
         var device = shots.getFirst().name();
+        rehearsal.waited(beforeShot(state, self, peer.get()));
         rehearsal.record(List.of(new Action(new ActionId(0, 0),
                 new Work.Fence(peer.get(), Incarnation.NONE, self, device, Duration.ZERO), List.of(),
                 Reason.of(Reason.Kind.NODE_LOST, "node", peer.get().value()))), state);
         return goAlone(self, Warrant.FENCED, device.value());
+    }
+
+    private Duration beforeShot(ClusterState state, NodeName self, NodeName peer) {
+        return Shots.silenceNeeded(state, self, peer, rehearsal.now())
+                .minus(Owners.timings(state.configuration()).failureDetection());
     }
 
     private boolean goAlone(NodeName self, Warrant warrant, String how) {

@@ -10,6 +10,9 @@ import java.util.Set;
 import org.quorate.agent.ExitCode;
 import org.quorate.decision.Decision;
 import org.quorate.decision.Scheduler;
+import org.quorate.decision.fencing.FencePlan;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.state.Action;
@@ -22,6 +25,7 @@ import org.quorate.state.Graces;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.Transition;
+import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.transition.Readiness;
 
@@ -40,6 +44,10 @@ public final class Rehearsal {
     private final List<Failure> failures;
     private final List<List<Action>> transitions = new ArrayList<>();
     private final Set<ActionId> failed = new HashSet<>();
+    /** For each transition, how long the cluster has waited for graces and pauses before it. */
+    private final List<Duration> waits = new ArrayList<>();
+    private final Set<ResourceId> deadDevices = new HashSet<>();
+    private Duration silence = Duration.ZERO;
     private ClusterState state;
     private Instant now;
 
@@ -64,6 +72,26 @@ public final class Rehearsal {
         return List.copyOf(transitions);
     }
 
+    Duration waitBefore(int transition) {
+        return waits.get(transition);
+    }
+
+    /** Notes that a lost node has been waited for that long. */
+    void waited(Duration time) {
+        silence = time.compareTo(silence) > 0 ? time : silence;
+    }
+
+    /** From now on, every fencing that needs this device fails. */
+    void breakDevice(ResourceId device) {
+        deadDevices.add(device);
+    }
+
+    /** @param method a device, or a level of the target's topology */
+    boolean works(ResourceId method, NodeName target) {
+        return FencePlan.devices(state.configuration(), method, target).stream()
+                .noneMatch(deadDevices::contains);
+    }
+
     boolean hasFailed(Action action) {
         return failed.contains(action.id());
     }
@@ -76,8 +104,13 @@ public final class Rehearsal {
 
     /** Records what a node does without the log. */
     void record(List<Action> actions, ClusterState after) {
-        transitions.add(actions);
+        add(actions);
         state = after;
+    }
+
+    private void add(List<Action> actions) {
+        transitions.add(actions);
+        waits.add(silence.plus(Duration.between(begin, now)));
     }
 
     /** Goes on until the cluster is at rest. */
@@ -114,13 +147,17 @@ public final class Rehearsal {
             }
         }
         if (!run.isEmpty()) {
-            transitions.add(List.copyOf(run));
+            add(List.copyOf(run));
         }
     }
 
     private void end(Action action) {
         var node = Readiness.runsOn(action.work());
-        int exit = action.work() instanceof Run run ? exitOf(action, run) : ExitCode.OK.number();
+        int exit = action.work() instanceof Run run
+                ? exitOf(action, run)
+                : (action.work() instanceof Work.Fence fence && !works(fence.device(), fence.target())
+                        ? ExitCode.ERROR
+                        : ExitCode.OK).number();
         Optional.ofNullable(state.nodes().get(node))
                 .ifPresent(status -> apply(new Command.ActionResult(action.id(), node, status.incarnation(),
                         new OpRecord(action.id(), exit, OpRecord.Status.DONE, now, Duration.ZERO, "", ""),
@@ -150,10 +187,11 @@ public final class Rehearsal {
 
     private boolean endAGrace() {
         for (var node : state.nodes().entrySet()) {
-            var silence = Graces.next(state, node.getKey());
-            if (silence.isPresent()) {
+            var grace = Graces.next(state, node.getKey());
+            if (grace.isPresent()) {
+                waited(grace.get());
                 return apply(
-                        new Command.SilenceNoted(node.getKey(), node.getValue().changedAt(), silence.get(),
+                        new Command.SilenceNoted(node.getKey(), node.getValue().changedAt(), grace.get(),
                                 now)) instanceof Outcome.Accepted;
             }
         }

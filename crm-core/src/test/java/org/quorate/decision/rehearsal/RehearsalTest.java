@@ -8,12 +8,15 @@ import static org.quorate.state.Story.r;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
@@ -147,5 +150,42 @@ class RehearsalTest {
         assertThat(changes(running(2, primitive("vip", "exclusivity", "at-least-one")),
                 new WhatIf.NodeLost("n1")))
                 .containsExactly("Start vip n2");
+    }
+
+    private static List<Boolean> staysDown(ClusterState state, Loss... losses) {
+        return new Survival(state, NOON, voters(state.nodes().size()), _ -> Optional.empty())
+                .after(List.of(losses)).stream()
+                .filter(fate -> fate.service().equals(DISK.id())).map(Fate::isDown).toList();
+    }
+
+    @Test
+    void dataSurvivesANodeOnlyWithAWorkingFenceDevice() {
+        var node = new Loss.Node(n("n1"));
+
+        assertThat(staysDown(running(3, DISK, DEVICE), node)).containsExactly(false);
+        assertThat(staysDown(running(3, DISK), node)).containsExactly(true);
+        assertThat(staysDown(running(3, DISK, DEVICE), node, new Loss.Device(DEVICE.id())))
+                .containsExactly(true);
+        assertThat(staysDown(running(3, DISK, DEVICE), new Loss.Device(DEVICE.id()))).containsExactly(false);
+    }
+
+    @Test
+    void nothingSurvivesTheMajorityButAllSurvivesALink() {
+        var state = running(3, DISK, DEVICE);
+
+        assertThat(staysDown(state, new Loss.Node(n("n2")), new Loss.Node(n("n3")))).containsExactly(true);
+        assertThat(staysDown(state, new Loss.Link(n("n1"), n("n2")))).containsExactly(false);
+    }
+
+    @Test
+    void aFencingLevelFailsWithAnyOfItsDevices() {
+        var second = primitive("second", "stonith:fence_ipmilan", Map.of(), Map.of());
+        var rehearsal = new Rehearsal(running(3, DISK, DEVICE, second), NOON, List.of());
+        rehearsal.apply(new Command.EditConfiguration("levels", NOON, Story.ORIGIN, "", -1,
+                CrmLanguage.parse("fencing_topology n1: power,second", AgentKnowledge.NONE).edits()));
+
+        assertThat(staysDown(rehearsal.state(), new Loss.Node(n("n1")))).containsExactly(false);
+        assertThat(staysDown(rehearsal.state(), new Loss.Node(n("n1")), new Loss.Device(second.id())))
+                .containsExactly(true);
     }
 }

@@ -285,4 +285,9 @@ public final class MembershipAssembly implements Membership {
         log.close();
         heartbeats.close();
     }
+
+    /** Drops this node's heartbeats, in and out, for that long. */
+    public void mute(Duration length) {
+        heartbeats.mute(length);
+    }
 }

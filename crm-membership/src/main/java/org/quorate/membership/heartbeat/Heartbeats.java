@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -233,6 +234,11 @@ public final class Heartbeats implements AutoCloseable {
                     rejection = "the other nodes refuse this one: " + why;
                     listener.accept(new MembershipEvent.LogFailed(rejection + ". " + Advice.DUPLICATE_NAME));
                 });
+    }
+
+    /** Drops all heartbeats for that long, for a drill. Thread-safe. */
+    public void mute(Duration length) {
+        links.mute(length);
     }
 
     /** Why the other nodes reject this one permanently, if they do. Thread-safe. */

@@ -2,15 +2,16 @@ package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetSocketAddress;
-import java.net.StandardProtocolFamily;
 import java.net.Inet6Address;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.membership.HostPort;
@@ -34,6 +35,7 @@ final class LinkSockets implements AutoCloseable {
     private final Selector selector;
     private final List<DatagramChannel> channels;
     private final ByteBuffer incoming = ByteBuffer.allocate(Wire.LONGEST + 1);
+    private volatile long mutedUntil = System.nanoTime();
 
     private LinkSockets(Selector selector, List<DatagramChannel> channels) {
         this.selector = selector;
@@ -95,8 +97,18 @@ final class LinkSockets implements AutoCloseable {
         return (millis <= 0 ? selector.selectNow(_ -> {}) : selector.select(_ -> {}, millis)) > 0;
     }
 
+    /** Drops all datagrams, in and out, for that long. Thread-safe. */
+    void mute(Duration length) {
+        mutedUntil = System.nanoTime() + length.toNanos();
+    }
+
+    private boolean isMuted() {
+        return System.nanoTime() - mutedUntil < 0;
+    }
+
     /** Passes received datagrams to the receiver, a limited number per link. */
-    void receive(Receiver receiver) {
+    void receive(Receiver wanted) {
+        Receiver receiver = isMuted() ? (_, _, _) -> {} : wanted;
         for (int link = 0; link < channels.size(); link++) {
             for (int i = 0; i < MOST_AT_ONCE && receiveOne(link, receiver); i++) {
                 LOG.trace("link={} datagram={}", link, i);
@@ -124,6 +136,9 @@ final class LinkSockets implements AutoCloseable {
 
     /** Sends a datagram. A failure to send is treated as packet loss. */
     void send(int link, SocketAddress to, ByteBuffer datagram) {
+        if (isMuted()) {
+            return;
+        }
         try {
             channels.get(link).send(datagram, to);
         } catch (IOException e) {

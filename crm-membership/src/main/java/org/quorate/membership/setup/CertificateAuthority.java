@@ -2,6 +2,7 @@ package org.quorate.membership.setup;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -45,6 +46,7 @@ public final class CertificateAuthority {
     private static final String SERVER = "1.3.6.1.5.5.7.3.1";
     private static final String CLIENT = "1.3.6.1.5.5.7.3.2";
     private static final int DNS_NAME = 2;
+    private static final int IP_ADDRESS = 7;
 
     private final SecureRandom random = new SecureRandom();
     private final String name;
@@ -81,6 +83,20 @@ public final class CertificateAuthority {
         var own = Pem.certificate(certificate);
         return new CertificateAuthority(nameOf(own), new KeyPair(own.getPublicKey(), Pem.privateKey(key)),
                 certificate, Instant.MAX);
+    }
+
+    /** A new CA for the TLS ports of the API. No node trusts it as a peer's. */
+    public static CertificateAuthority ofApi() throws GeneralSecurityException {
+        return new CertificateAuthority("Quorate API " + UUID.randomUUID(), Instant.MAX);
+    }
+
+    /** A certificate for these host names and addresses. The first is its subject. */
+    public String certifyServer(List<String> hosts, PublicKey key, Instant at)
+            throws GeneralSecurityException {
+        return certify(hosts.getFirst(), key, at,
+                Der.sequence(hosts.stream().map(host -> host.matches("\\d+(\\.\\d+){3}|.*:.*")
+                        ? Der.choice(IP_ADDRESS, InetAddress.ofLiteral(host).getAddress())
+                        : Der.choice(DNS_NAME, host)).toArray(byte[][]::new)));
     }
 
     /** A new CA for the cluster of that one. */

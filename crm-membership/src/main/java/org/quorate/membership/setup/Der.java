@@ -43,7 +43,11 @@ final class Der {
 
     /** A string alternative of a CHOICE: {@code [number] IMPLICIT IA5String}. */
     static byte[] choice(int number, String ascii) {
-        return value(CONTEXT | number, ascii.getBytes(StandardCharsets.US_ASCII));
+        return choice(number, ascii.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    static byte[] choice(int number, byte[] octets) {
+        return value(CONTEXT | number, octets);
     }
 
     static byte[] integer(BigInteger number) {

@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.trial.TriedAgent;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.executor.AgentBench;
 import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.model.AgentName;

@@ -8,7 +8,8 @@ import org.quorate.codec.Json;
 public interface Api extends AutoCloseable {
 
     static Api at(DaemonPlace place) {
-        return place.cib().<Api>map(CibFile::new).orElseGet(() -> new ApiClient(place.socket()));
+        return place.cib().<Api>map(CibFile::new)
+                .orElseGet(() -> new ApiClient(place.socket(), place.remote()));
     }
 
     static Api onFile(Path cib) {

@@ -2,12 +2,10 @@ package org.quorate.crmsh.client;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
@@ -16,18 +14,25 @@ import org.quorate.codec.JsonAt;
 import org.quorate.model.Problem;
 
 /**
- * Calls a daemon's API with HTTP/1.1 over its unix socket. Calls run one at a time on a persistent
- * connection. Not thread-safe.
+ * Calls a daemon's API with HTTP/1.1 over its unix socket or its TLS port. Calls run one at a time on a
+ * persistent connection. Not thread-safe.
  */
 public final class ApiClient implements Api {
 
     private static final int OK = 200;
 
     private final Path socket;
+    private final Optional<Remote> remote;
     private @Nullable ClientConnection connection;
 
     public ApiClient(Path socket) {
+        this(socket, Optional.empty());
+    }
+
+    /** @param remote used in place of the socket */
+    public ApiClient(Path socket, Optional<Remote> remote) {
         this.socket = socket;
+        this.remote = remote;
     }
 
     public Path socket() {
@@ -81,14 +86,10 @@ public final class ApiClient implements Api {
     private ClientConnection connected() throws IOException {
         var there = connection;
         if (there == null) {
-            var channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-            try {
-                channel.connect(UnixDomainSocketAddress.of(socket));
-            } catch (IOException e) {
-                channel.close();
-                throw e;
-            }
-            there = new ClientConnection(channel);
+            there = remote.isPresent()
+                    ? new ClientConnection(new TlsTransport(remote.get()), "Authorization: "
+                            + "Bearer " + remote.get().token() + "\r\n")
+                    : new ClientConnection(new SocketTransport(socket), "");
             connection = there;
         }
         return there;

@@ -4,9 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
@@ -18,16 +15,15 @@ final class ClientConnection {
     /** More than any answer about a state of the largest size, 64 MiB. */
     private static final int LONGEST_BODY = 256 * 1024 * 1024;
 
-    private final SocketChannel channel;
-    private final Selector selector;
+    private final Transport transport;
+    /** Header lines for every request. */
+    private final String fields;
     private final ByteBuffer in = ByteBuffer.allocate(16_384).flip();
     private long deadline;
 
-    ClientConnection(SocketChannel channel) throws IOException {
-        this.channel = channel;
-        channel.configureBlocking(false);
-        selector = Selector.open();
-        channel.register(selector, SelectionKey.OP_READ);
+    ClientConnection(Transport transport, String fields) {
+        this.transport = transport;
+        this.fields = fields;
     }
 
     /** @param isLast whether the connection cannot be used again */
@@ -67,15 +63,12 @@ final class ClientConnection {
     }
 
     private void send(String method, String path, byte[] body) throws IOException {
-        var head = method + " " + path + " HTTP/1.1\r\nHost: quorate\r\nContent-Length: " + body.length
+        var head = method + " " + path + " HTTP/1.1\r\nHost: "
+                + "quorate\r\n" + fields + "Content-Length: " + body.length
                 + (body.length > 0 ? "\r\nContent-Type: application/json" : "") + "\r\n\r\n";
         var bytes = ByteBuffer.allocate(head.length() + body.length)
                 .put(head.getBytes(StandardCharsets.ISO_8859_1)).put(body).flip();
-        while (bytes.hasRemaining()) {
-            if (channel.write(bytes) == 0) {
-                await(SelectionKey.OP_WRITE);
-            }
-        }
+        transport.write(bytes, deadline);
     }
 
     private byte[] body(boolean isChunked, long length) throws IOException {
@@ -153,37 +146,15 @@ final class ClientConnection {
     private boolean fill() throws IOException {
         in.clear();
         try {
-            while (true) {
-                int read = channel.read(in);
-                if (read != 0) {
-                    return read > 0;
-                }
-                await(SelectionKey.OP_READ);
-            }
+            return transport.read(in, deadline);
         } finally {
             in.flip();
         }
     }
 
-    private void await(int operation) throws IOException {
-        for (var key : selector.keys()) {
-            key.interestOps(operation);
-        }
-        long left = (deadline - System.nanoTime()) / 1_000_000;
-        if (left <= 0) {
-            throw new IOException("no answer in time");
-        }
-        selector.select(left);
-        selector.selectedKeys().clear();
-        if (Thread.interrupted()) {
-            throw new InterruptedIOException("interrupted");
-        }
-    }
-
     void close() {
         try {
-            selector.close();
-            channel.close();
+            transport.close();
         } catch (IOException e) {
             // The connection is discarded anyway.
         }

@@ -15,8 +15,9 @@ import org.quorate.codec.SettingValue;
  *
  * @param settings the daemon's settings file, which need not exist
  * @param cib the CIB file to use instead of a cluster ({@code CIB_file})
+ * @param remote another daemon to use instead ({@code --host})
  */
-public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> cib) {
+public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> cib, Optional<Remote> remote) {
 
     public static final Path SETTINGS = Path.of("/etc/quorate/quorated.conf");
     private static final String RUN = "/run/quorate";
@@ -26,6 +27,14 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
 
     public DaemonPlace(Path settings, Path socket, Path log) {
         this(settings, socket, log, Optional.empty());
+    }
+
+    public DaemonPlace(Path settings, Path socket, Path log, Optional<Path> cib) {
+        this(settings, socket, log, cib, Optional.empty());
+    }
+
+    public DaemonPlace at(Optional<Remote> other) {
+        return new DaemonPlace(settings, socket, log, cib, other);
     }
 
     /**

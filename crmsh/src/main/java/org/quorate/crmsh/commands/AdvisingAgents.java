@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
 /**

@@ -12,7 +12,7 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Durations;
 
 /** Sends a session's API calls to the cluster or a shadow CIB, with timeouts and idempotency keys. */
-final class ApiCalls implements AutoCloseable {
+public final class ApiCalls implements AutoCloseable {
 
     /** The longest that the daemon lets one call wait. */
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
@@ -69,7 +69,7 @@ final class ApiCalls implements AutoCloseable {
     }
 
     /** A call that waits up to a limit for something to happen. */
-    JsonAt getWithin(String pathAndQuery, Duration limit) {
+    public JsonAt getWithin(String pathAndQuery, Duration limit) {
         return accept(client.get(pathAndQuery, limit.plus(MARGIN)));
     }
 
@@ -88,7 +88,7 @@ final class ApiCalls implements AutoCloseable {
     }
 
     /** Sends a POST request that changes nothing. */
-    JsonAt ask(String path, Json.Fields fields) {
+    public JsonAt ask(String path, Json.Fields fields) {
         return accept(tryAsk(path, fields));
     }
 
@@ -101,7 +101,7 @@ final class ApiCalls implements AutoCloseable {
         return reply;
     }
 
-    JsonAt post(String path, Json.Fields fields) {
+    public JsonAt post(String path, Json.Fields fields) {
         return accept(client.post(path, keyed(fields), ANSWER_LIMIT));
     }
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.SharedTemplate;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;

@@ -11,10 +11,12 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.codec.HistoryJson;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.crmsh.language.Printer;
 import org.quorate.history.ConfigurationVersion;
+import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
@@ -28,14 +30,32 @@ record Blame(Printer printer, List<ConfigurationVersion> versions, LongFunction<
 
     private record Line(String object, String text) {}
 
-    List<String> lines(String id) {
+    /** The lines, and the commit of each one that is known. */
+    private record Found(List<Line> lines, Map<Line, ConfigurationVersion> authors) {}
+
+    private Found find(String id) {
         var now = versions.isEmpty() ? Configuration.EMPTY : content.apply(versions.getFirst().version());
         var objects = related(now, id);
         var lines = printed(now, objects);
         if (lines.isEmpty()) {
             throw unknown(now, id);
         }
-        var authors = authors(lines, objects);
+        return new Found(lines, authors(lines, objects));
+    }
+
+    Json json(String id) {
+        var found = find(id);
+        return Json.list(found.lines(),
+                line -> Json.object().put("object", line.object()).put("text", line.text().strip())
+                        .putUnlessEmpty("change", Optional.ofNullable(found.authors().get(line))
+                                .map(HistoryJson::json).orElse(Json.nothing()))
+                        .done());
+    }
+
+    List<String> lines(String id) {
+        var found = find(id);
+        var lines = found.lines();
+        var authors = found.authors();
         var text = new HistoryText(TimeWords.local());
         var shown = new ArrayList<String>();
         for (var line : lines) {

@@ -1,13 +1,15 @@
 package org.quorate.crmsh.commands;
 
 import java.util.List;
+import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.Reversal;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.history.HistoryText;
-import org.quorate.crmsh.history.Reversal;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.crmsh.language.Printer;
 import org.quorate.history.ConfigurationVersion;
+import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.Difference;
 import org.quorate.model.Suggestion;
@@ -28,10 +30,10 @@ final class ChangesLevel implements Level {
 
     @Override
     public List<ShellCommand> commands() {
-        return List.of(ShellCommand.of("list", "[<id> ...]", Arity.ANY, this::list).alias("log"),
-                ShellCommand.of("show", "[<number> [full]]", Arity.of(0, 2), this::show),
-                ShellCommand.of("diff", "<number> [<number>]", Arity.of(1, 2), this::diff),
-                ShellCommand.of("blame", "<id>", Arity.of(1, 1), this::blame),
+        return List.of(ShellCommand.of("list", "[<id> ...]", Arity.ANY, this::list).withJson().alias("log"),
+                ShellCommand.of("show", "[<number> [full]]", Arity.of(0, 2), this::show).withJson(),
+                ShellCommand.of("diff", "<number> [<number>]", Arity.of(1, 2), this::diff).withJson(),
+                ShellCommand.of("blame", "<id>", Arity.of(1, 1), this::blame).withJson(),
                 ShellCommand.of("undo", "<number> [force]", Arity.of(1, 2), this::undo).alias("revert"));
     }
 
@@ -76,14 +78,29 @@ final class ChangesLevel implements Level {
                 throw Refusal.because("no recorded commit changed '" + id + "'" + Suggestion.hint(id, known));
             }
         }
-        all.stream()
+        var chosen = all.stream()
                 .filter(each -> arguments.size() == 0 || each.objects().stream().anyMatch(arguments::has))
-                .map(new HistoryText(TimeWords.local())::line).forEach(session::sayConfiguration);
+                .toList();
+        if (arguments.wantsJson()) {
+            session.sayHiding(Json.object().put("changes", Json.list(chosen, HistoryJson::json)).done());
+        } else {
+            chosen.stream().map(new HistoryText(TimeWords.local())::line).forEach(session::sayConfiguration);
+        }
     }
 
     private void show(Arguments arguments) {
         boolean isFull = endsWith(arguments, "full");
         var version = named(arguments);
+        if (arguments.wantsJson()) {
+            var after = content(version.version());
+            var fields = Json.object().putAll(HistoryJson.json(version));
+            session.sayHiding((isFull
+                    ? fields.putAll(ConfigurationJson.reply(after))
+                    : fields.put("diff",
+                            Json.texts(PastQueries.diff(session, content(version.version() - 1), after))))
+                    .done());
+            return;
+        }
         if (isFull) {
             PastQueries.print(session, content(version.version())).lines().forEach(session::sayConfiguration);
             return;
@@ -100,12 +117,16 @@ final class ChangesLevel implements Level {
         long from = number(arguments.text(0));
         var to = arguments.maybe(1).map(ChangesLevel::number).map(this::content)
                 .orElseGet(() -> Workspace.read(session).configuration());
-        PastQueries.diff(session, content(from), to).forEach(session::sayConfiguration);
+        session.sayLines(arguments, "diff", PastQueries.diff(session, content(from), to));
     }
 
     private void blame(Arguments arguments) {
         var blame = new Blame(new Printer(session.agents()), versions(), this::content);
-        blame.lines(arguments.text(0)).forEach(session::sayConfiguration);
+        if (arguments.wantsJson()) {
+            session.sayHiding(Json.object().put("lines", blame.json(arguments.text(0))).done());
+        } else {
+            blame.lines(arguments.text(0)).forEach(session::sayConfiguration);
+        }
     }
 
     private void undo(Arguments arguments) {

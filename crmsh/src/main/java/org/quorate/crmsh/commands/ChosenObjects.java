@@ -2,11 +2,14 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.editing.XmlParts;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.language.Printer;
+import org.quorate.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
 
 /** The objects that show, save, edit and filter work on: all or a {@link Selection}, as text or XML. */
@@ -37,6 +40,28 @@ record ChosenObjects(Configuration base, Configuration configuration, List<Strin
                 : Set.<Printer.Entry>of();
         var selection = new Selection(terms, configuration, entry -> !committed.contains(entry));
         return printer.entries(configuration, arrangement).stream().filter(selection::takes).toList();
+    }
+
+    /**
+     * The whole configuration; for a selection, its nodes, resources and constraints, and each object's text.
+     */
+    Json json(Printer printer) {
+        if (terms.isEmpty()) {
+            return ConfigurationJson.reply(configuration);
+        }
+        var entries = entries(printer, Arrangement.SORTED);
+        var ids = entries.stream().map(Printer.Entry::id).collect(Collectors.toSet());
+        var part = Configuration.EMPTY
+                .withNodes(configuration.nodes().stream().filter(node -> ids.contains(node.name().value()))
+                        .toList())
+                .withResources(configuration.resources().stream()
+                        .filter(resource -> ids.contains(resource.id().value())).toList())
+                .withConstraints(configuration.constraints().stream()
+                        .filter(constraint -> ids.contains(constraint.id().value())).toList());
+        return Json.object().putAll(ConfigurationJson.reply(part))
+                .put("objects", Json.list(entries, entry -> Json.object().put("id", entry.id())
+                        .put("type", entry.keyword()).put("text", entry.text()).done()))
+                .done();
     }
 
     void refuseUnknown(Printer printer) {

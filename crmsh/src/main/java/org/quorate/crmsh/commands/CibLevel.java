@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.language.TextDiff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +10,7 @@ import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.language.Printer;
+import org.quorate.language.Printer;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.Configuration;
 import org.quorate.model.Difference;
@@ -38,8 +39,9 @@ final class CibLevel implements Level {
                 ShellCommand.of("new", "[<cib>] [withstatus] [force] [empty]", Arity.of(0, 4), this::make),
                 ShellCommand.of("import", "<file> [<cib>]", Arity.of(1, 2), this::importFile),
                 ShellCommand.of("use", "[<cib>|live] [withstatus]", Arity.of(0, 2), this::use),
-                ShellCommand.of("list", "", Arity.NONE, _ -> names().forEach(session::say)),
-                ShellCommand.of("diff", "", Arity.NONE, _ -> diff()),
+                ShellCommand.of("list", "", Arity.NONE, words -> session.sayLines(words, "shadows", names()))
+                        .withJson(),
+                ShellCommand.of("diff", "", Arity.NONE, this::diff).withJson(),
                 ShellCommand.of("commit", "[<cib>]", Arity.of(0, 1), this::commit),
                 ShellCommand.of("reset", "<cib>", Arity.of(1, 1), this::reset),
                 ShellCommand.of("delete", "<cib>", Arity.of(1, 1), words -> delete(words.text(0))));
@@ -175,9 +177,9 @@ final class CibLevel implements Level {
         }
     }
 
-    private void diff() {
+    private void diff(Arguments arguments) {
         var wanted = shadow(inUse());
-        TextDiff.objects(new Printer(session.agents()), live(), wanted).forEach(session::sayConfiguration);
+        session.sayLines(arguments, "diff", TextDiff.objects(new Printer(session.agents()), live(), wanted));
     }
 
     private void commit(Arguments arguments) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.codec.CibXml;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.simulate.StatusOverlay;
 import org.quorate.model.OptionKind;
@@ -36,8 +37,9 @@ final class CibStatusLevel implements Level {
                 ShellCommand.of("load", "<file>|shadow:<cib>|live", Arity.of(1, 1),
                         words -> status.load(words.text(0))),
                 ShellCommand.of("save", "[<file>|shadow:<cib>]", Arity.of(0, 1), this::save),
-                ShellCommand.of("origin", "", Arity.NONE, _ -> session.say(status.origin())),
-                ShellCommand.of("show", "[changed]", Arity.of(0, 1), this::show),
+                ShellCommand.of("origin", "", Arity.NONE,
+                        words -> session.sayValue(words, "origin", status.origin())).withJson(),
+                ShellCommand.of("show", "[changed]", Arity.of(0, 1), this::show).withJson(),
                 ShellCommand.of("node", "<node> online|offline|unclean", Arity.of(2, 2), this::node),
                 ShellCommand.of("op", "<operation> <rsc> <exit code> [done|timeout|error] [<node>]",
                         Arity.of(3, 5),
@@ -78,7 +80,9 @@ final class CibStatusLevel implements Level {
     private void show(Arguments arguments) {
         Keywords.check("show", arguments.texts(), List.of("changed"));
         if (arguments.has("changed")) {
-            status.changes().forEach(session::say);
+            session.sayLines(arguments, "changes", status.changes());
+        } else if (arguments.wantsJson()) {
+            session.sayHiding(Json.object().put("xml", CibXml.write(status.cib().status())).done());
         } else {
             session.sayConfiguration(CibXml.write(status.cib().status()).stripTrailing());
         }

@@ -7,6 +7,9 @@ import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.commands.status.StatusFailures;
+import org.quorate.crmsh.commands.status.StatusSections;
+import org.quorate.crmsh.history.TimeWords;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
@@ -36,7 +39,8 @@ final class ClusterHealth {
             return;
         }
         var status = session.clusterStatus();
-        var problems = troubles(status);
+        var problems = StatusSections.troubles(status);
+        var proofs = fenceProofs(status);
         var warnings = risks(status);
         var verified = session.api().ask("/v1/verify",
                 Json.object().put("everywhere", status.quorum().isQuorate()));
@@ -52,10 +56,11 @@ final class ClusterHealth {
         }
         if (arguments.wantsJson()) {
             session.say(Json.object().put("healthy", problems.isEmpty()).put("problems", Json.texts(problems))
-                    .put("warnings", Json.texts(warnings)).done());
+                    .put("warnings", Json.texts(warnings)).put("fencing", Json.texts(proofs)).done());
         } else {
             problems.forEach(text -> session.say("problem: " + text));
             warnings.forEach(text -> session.say("warning: " + text));
+            proofs.forEach(text -> session.say("note: " + text));
             session.say((problems.isEmpty() ? "healthy" : "NOT healthy")
                     + " (checked: quorum, nodes, links, resources, configuration"
                     + (asked instanceof CallResult.Done ? ", machines)" : "; NOT the machines)"));
@@ -65,20 +70,24 @@ final class ClusterHealth {
         }
     }
 
-    /** Lists the cluster's current problems. */
-    static List<String> troubles(ClusterStatus status) {
-        var found = new ArrayList<String>();
-        var quorum = status.quorum();
-        if (!quorum.isQuorate()) {
-            found.add("no quorum");
+    /** Only a fencing proves that a device works. */
+    private List<String> fenceProofs(ClusterStatus status) {
+        var devices = status.primitives().stream()
+                .filter(each -> each.agent().orElse("").startsWith("stonith:")).map(ResourceLine::id)
+                .toList();
+        if (devices.isEmpty() || !(session.api().tryGet("/v1/history/fencings",
+                MACHINES_LIMIT) instanceof CallResult.Done(var reply))) {
+            return List.of();
         }
-        status.nodes().stream()
-                .filter(node -> !node.isUp()
-                        && (quorum.voterNames().contains(node.name()) || quorum.awaits(node.name())))
-                .forEach(node -> found.add("node " + node.name() + " is offline"));
-        status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
-                .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
-        return found;
+        return devices.stream().map(id -> "fence "
+                + "device " + id + ": "
+                + reply.field("fencings").items().stream().filter(each -> each.text("device").equals(id))
+                        .map(each -> "fenced " + each.text("target") + " at "
+                                + TimeWords.local().text(each.field("at").instant()))
+                        .reduce((one, other) -> one + ", and " + other)
+                        .orElse("has not fenced a node, as far as this node's history goes; prove it: crm "
+                                + "drill fence NODE"))
+                .toList();
     }
 
     private static List<String> risks(ClusterStatus status) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.quorate.model.Suggestion;
 
 /** Splits the arguments of a command into options and plain words. */
-final class CommandOptions {
+public final class CommandOptions {
 
     private final Map<String, List<String>> values = new HashMap<>();
     private final List<String> words = new ArrayList<>();
@@ -20,7 +20,7 @@ final class CommandOptions {
      * @param known the spellings of each option, as in {@code "--yes -y"}. The first is its name. A final
      *        {@code =} means that it takes a value.
      */
-    CommandOptions(Arguments arguments, String... known) {
+    public CommandOptions(Arguments arguments, String... known) {
         var bySpelling = new LinkedHashMap<String, String>();
         for (var option : known) {
             spellings(option).forEach(spelling -> bySpelling.put(spelling, option));
@@ -53,11 +53,11 @@ final class CommandOptions {
         return List.of(option.replace("=", "").split(" ", -1));
     }
 
-    List<String> words() {
+    public List<String> words() {
         return List.copyOf(words);
     }
 
-    boolean has(String name) {
+    public boolean has(String name) {
         return values.containsKey(name);
     }
 
@@ -67,7 +67,7 @@ final class CommandOptions {
     }
 
     /** The last value. */
-    Optional<String> value(String name) {
+    public Optional<String> value(String name) {
         return values(name).reversed().stream().findFirst();
     }
 }

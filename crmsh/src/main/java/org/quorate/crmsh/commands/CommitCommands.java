@@ -118,7 +118,7 @@ final class CommitCommands {
 
     /** Asks whether to commit the staged changes. Returns false if the user wants to stay in the level. */
     boolean askBeforeLeaving() {
-        new ShowCommands(session, staging).diff();
+        new ShowCommands(session, staging).changes().forEach(session::sayConfiguration);
         staging.announce();
         for (int i = 0; i < QUESTIONS; i++) {
             var answer = session.screen()

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.language.Token;
+import org.quorate.language.Token;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Durations;
 import org.quorate.model.NvSet;

@@ -10,7 +10,7 @@ import org.quorate.codec.CodecException;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
 /** The agents on the daemon's node. The list is fetched once, and is empty without a daemon. */

@@ -9,11 +9,11 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.XmlParts;
-import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.ProblemLocator;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.language.CrmLanguage;
+import org.quorate.language.Parsed;
+import org.quorate.language.ProblemLocator;
+import org.quorate.language.Printer;
+import org.quorate.language.Printer.Arrangement;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdit;
 

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.quorate.codec.HistoryJson;
@@ -36,15 +38,18 @@ final class HistoryLevel implements Level {
                         "[--since <time>] [--until <time>] [--resource <rsc>] [--node <node>] [--json]",
                         Arity.ANY, this::events),
                 ShellCommand.of("resource", "<rsc> [<rsc> ...]", Arity.atLeast(1),
-                        words -> events(words.texts().stream().map(id -> "--resource=" + id).toList())),
+                        words -> show(words,
+                                chosen(words.texts().stream().map(id -> "--resource=" + id).toList())))
+                        .withJson(),
                 ShellCommand.of("node", "<node> [<node> ...]", Arity.atLeast(1),
-                        words -> events(words.texts().stream().map(name -> "--node=" + name).toList())),
-                ShellCommand.of("incident", "[<number>]", Arity.of(0, 1), this::incident),
+                        words -> show(words,
+                                chosen(words.texts().stream().map(name -> "--node=" + name).toList())))
+                        .withJson(),
+                ShellCommand.of("incident", "[<number>]", Arity.of(0, 1), this::incident).withJson(),
                 ShellCommand.of("incidents", "", Arity.NONE,
-                        _ -> scope.print(
-                                incidents().stream().map(new HistoryText(TimeWords.local())::summary))),
-                ShellCommand.of("log", "[<node> ...]", Arity.ANY, this::log),
-                ShellCommand.of("info", "", Arity.NONE, _ -> info()),
+                        this::listIncidents).withJson(),
+                ShellCommand.of("log", "[<node> ...]", Arity.ANY, this::log).withJson(),
+                ShellCommand.of("info", "", Arity.NONE, this::info).withJson(),
                 new HistorySessions(session, scope).command()));
         commands.addAll(scope.commands());
         commands.addAll(new PastTransitions(session, scope).commands());
@@ -62,7 +67,10 @@ final class HistoryLevel implements Level {
     }
 
     private void events(Arguments arguments) {
-        var events = chosen(arguments.texts());
+        show(arguments, chosen(arguments.texts()));
+    }
+
+    private void show(Arguments arguments, List<HistoryEvent> events) {
         if (arguments.wantsJson()) {
             session.say("events", Json.list(events, HistoryJson::json));
         } else {
@@ -70,8 +78,12 @@ final class HistoryLevel implements Level {
         }
     }
 
-    private void events(List<String> options) {
-        scope.print(chosen(options));
+    private void listIncidents(Arguments arguments) {
+        if (arguments.wantsJson()) {
+            session.say("incidents", Json.list(incidents(), JsonAt::value));
+        } else {
+            scope.print(incidents().stream().map(new HistoryText(TimeWords.local())::summary));
+        }
     }
 
     private List<HistoryEvent> chosen(List<String> typed) {
@@ -131,6 +143,10 @@ final class HistoryLevel implements Level {
         var number = arguments.maybe(0)
                 .map(word -> PastQueries.number(word, "an incident; see: crm history incidents"))
                 .or(() -> incidents().reversed().stream().findFirst().map(last -> last.whole("number")));
+        if (number.isEmpty() && arguments.wantsJson()) {
+            session.say("incidents", Json.texts(List.of()));
+            return;
+        }
         if (number.isEmpty()) {
             scope.print(scope.events(scope.frame() + "&kind=gap"));
             session.say("no incident is recorded");
@@ -140,7 +156,11 @@ final class HistoryLevel implements Level {
         if (found.isEmpty() || number.get() == 0) {
             throw Refusal.because("there is no incident " + number.get() + "; see: crm history incidents");
         }
-        new HistoryText(TimeWords.local()).page(found.getFirst()).forEach(session::sayConfiguration);
+        if (arguments.wantsJson()) {
+            session.say("incidents", Json.list(found, JsonAt::value));
+        } else {
+            new HistoryText(TimeWords.local()).page(found.getFirst()).forEach(session::sayConfiguration);
+        }
     }
 
     private record LogLine(Instant at, String text) {}
@@ -163,7 +183,12 @@ final class HistoryLevel implements Level {
         if (missing.size() == nodes.size()) {
             throw Refusal.of(missing);
         }
-        scope.print(lines.stream().sorted(Comparator.comparing(LogLine::at)).map(LogLine::text));
+        var sorted = lines.stream().sorted(Comparator.comparing(LogLine::at)).map(LogLine::text);
+        if (arguments.wantsJson()) {
+            session.sayLines(arguments, "lines", sorted.toList());
+        } else {
+            scope.print(sorted);
+        }
         session.warn(missing);
     }
 
@@ -184,20 +209,26 @@ final class HistoryLevel implements Level {
         return found.field("files").text(NodeFiles.LOG);
     }
 
-    private void info() {
+    private void info(Arguments arguments) {
         var events = scope.events(scope.frame());
-        var times = TimeWords.local();
-        session.say("Source: " + scope.source() + ", as " + scope.present("status").text("node")
-                + " recorded it");
-        session.say("Period: " + range(events.stream().map(event -> times.text(event.at())).toList()));
-        session.say("Nodes: " + String.join(" ", scope.nodes()));
-        session.say("Resources: " + String.join(" ", resources()));
-        session.say("Transitions: " + range(events.stream()
-                .filter(event -> event.kind() == HistoryEvent.Kind.TRANSITION).map(HistoryEvent::transition)
-                .toList()));
-        session.say("Incidents: " + range(incidents().stream().map(each -> each.whole("number")).toList()));
-        session.say("Versions: "
-                + range(scope.get("changes").list("changes", each -> each.whole("version")).reversed()));
+        var facts = new LinkedHashMap<String, String>();
+        facts.put("Source", scope.source() + ", as " + scope.present("status").text("node") + " recorded it");
+        facts.put("Period", range(events.stream().map(event -> TimeWords.local().text(event.at())).toList()));
+        facts.put("Nodes", String.join(" ", scope.nodes()));
+        facts.put("Resources", String.join(" ", resources()));
+        facts.put("Transitions",
+                range(events.stream().filter(event -> event.kind() == HistoryEvent.Kind.TRANSITION)
+                        .map(HistoryEvent::transition).toList()));
+        facts.put("Incidents", range(incidents().stream().map(each -> each.whole("number")).toList()));
+        facts.put("Versions",
+                range(scope.get("changes").list("changes", each -> each.whole("version")).reversed()));
+        if (arguments.wantsJson()) {
+            var fields = Json.object();
+            facts.forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value));
+            session.say(fields.done());
+            return;
+        }
+        facts.forEach((name, value) -> session.say(name + ": " + value));
         scope.print(events.stream().filter(event -> event.kind() == HistoryEvent.Kind.GAP).toList());
     }
 

@@ -6,9 +6,9 @@ import java.util.List;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
-import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.language.CrmLanguage;
+import org.quorate.language.Printer;
+import org.quorate.language.Printer.Arrangement;
 import org.quorate.crmsh.lint.Lint;
 
 /** {@code crm import}: converts files of other cluster managers into an equivalent configuration. */

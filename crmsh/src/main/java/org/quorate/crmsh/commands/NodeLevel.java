@@ -39,7 +39,7 @@ final class NodeLevel implements Level {
                         .alias("clearstate"),
                 ShellCommand.of("delete", "<node>", Arity.of(1, 1), new VoterCommands(session)::remove),
                 ShellCommand.of("rename", "<node> <new name>", Arity.of(2, 2), NodeLevel::rename),
-                ShellCommand.of("server", "[<node> ...]", Arity.ANY, this::server),
+                ShellCommand.of("server", "[<node> ...]", Arity.ANY, this::server).withJson(),
                 ShellCommand.of("attribute", "<node> show|set|delete [<name> [<value>]]", Arity.of(2, 4),
                         attributes::permanent).withJson(),
                 ShellCommand.of("utilization", "<node> show|set|delete [<name> [<number>]]", Arity.of(2, 4),
@@ -132,9 +132,9 @@ final class NodeLevel implements Level {
 
     private void server(Arguments arguments) {
         var settings = NodeSettings.read(session.place().settings());
-        for (var node : nodes(arguments.size() == 0 ? List.of("--all") : arguments.texts())) {
-            session.say(settings.host(node).orElse(node));
-        }
+        session.sayLines(arguments, "servers",
+                nodes(arguments.size() == 0 ? List.of("--all") : arguments.texts()).stream()
+                        .map(node -> settings.host(node).orElse(node)).toList());
     }
 
     /** The named nodes, all for {@code --all}, or else this node. */

@@ -38,7 +38,7 @@ record ObscuredValues(List<String> words) {
                 : tag;
     }
 
-    private boolean hides(String name) {
+    boolean hides(String name) {
         return words.stream().filter(word -> word.startsWith(PREFIX))
                 .anyMatch(word -> Selection.matchesGlob(word.substring(PREFIX.length()), name));
     }

@@ -3,10 +3,10 @@ package org.quorate.crmsh.commands;
 import org.quorate.model.Printable;
 
 /** Colours text by meaning, if the screen supports colours. */
-record Paint(boolean isOn) {
+public record Paint(boolean isOn) {
 
     /** The meaning of a colour. */
-    enum Tone {
+    public enum Tone {
 
         GOOD("32"), BAD("31;1"), WARNING("33"), QUIET("2"), STRONG("1"), KEYWORD("33"), NAME("36"), SCORE(
                 "35");
@@ -23,7 +23,7 @@ record Paint(boolean isOn) {
     }
 
     /** The width of a text, not counting colour codes. */
-    static int columns(String painted) {
+    public static int columns(String painted) {
         int columns = 0;
         boolean isCode = false;
         for (int i = 0; i < painted.length(); i++) {
@@ -36,7 +36,7 @@ record Paint(boolean isOn) {
     }
 
     /** The text with no terminal control codes other than the colour. */
-    String as(Tone tone, String text) {
+    public String as(Tone tone, String text) {
         var shown = Printable.line(text);
         return isOn && !text.isEmpty() ? tone.around(shown) : shown;
     }

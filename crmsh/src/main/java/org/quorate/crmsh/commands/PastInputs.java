@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.language.TextDiff;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,9 @@ import org.quorate.model.Secrets;
 record PastInputs(Session session, HistoryScope scope) {
 
     List<ShellCommand> commands() {
-        return List.of(ShellCommand.of("show", "<pe> [status]", Arity.of(1, 2), this::show),
-                ShellCommand.of("diff", "<pe> <pe> [status] [html]", Arity.of(2, 4), this::diff),
-                ShellCommand.of("wdiff", "<pe> <pe> [status]", Arity.of(2, 3), this::wordDiff),
+        return List.of(ShellCommand.of("show", "<pe> [status]", Arity.of(1, 2), this::show).withJson(),
+                ShellCommand.of("diff", "<pe> <pe> [status] [html]", Arity.of(2, 4), this::diff).withJson(),
+                ShellCommand.of("wdiff", "<pe> <pe> [status]", Arity.of(2, 3), this::wordDiff).withJson(),
                 ShellCommand.of("graph", "<pe> [<gtype> [<file> [<img_format>]]]", Arity.of(1, 4),
                         this::graph));
     }
@@ -49,6 +50,10 @@ record PastInputs(Session session, HistoryScope scope) {
     private void show(Arguments words) {
         allow(words.from(1), "status");
         var name = words.text(0);
+        if (words.wantsJson()) {
+            session.sayHiding(get(words.has("status") ? "status" : "cib", name).value());
+            return;
+        }
         var text = words.has("status") ? status(name) : PastQueries.print(session, configuration(name));
         text.lines().forEach(session::sayConfiguration);
     }
@@ -64,8 +69,8 @@ record PastInputs(Session session, HistoryScope scope) {
     private void diff(Arguments words) {
         allow(words.from(2), "status", "html");
         var lines = difference(words);
-        if (!words.has("html")) {
-            lines.forEach(session::sayConfiguration);
+        if (!words.has("html") || words.wantsJson()) {
+            session.sayLines(words, "diff", lines);
             return;
         }
         session.say("<!DOCTYPE html><meta charset=\"utf-8\"><title>crm history diff</title><pre>");
@@ -79,6 +84,10 @@ record PastInputs(Session session, HistoryScope scope) {
     /** Each added line is compared with a removed line before it that begins with the same word. */
     private void wordDiff(Arguments words) {
         allow(words.from(2), "status");
+        if (words.wantsJson()) {
+            diff(words);
+            return;
+        }
         var removed = new ArrayDeque<List<String>>();
         for (var line : difference(words)) {
             var own = List.of(line.substring(1).replaceFirst(" \\\\$", "").strip().split("\\s+", -1));

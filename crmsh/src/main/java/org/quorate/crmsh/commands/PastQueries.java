@@ -1,5 +1,7 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.commands.status.StatusView;
+import org.quorate.language.TextDiff;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -16,8 +18,8 @@ import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Token;
+import org.quorate.language.Printer;
+import org.quorate.language.Token;
 import org.quorate.model.Configuration;
 
 /** Shared code of the history commands: calls to the daemon, and parsing of times and numbers. */

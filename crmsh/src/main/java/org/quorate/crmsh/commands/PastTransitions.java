@@ -13,13 +13,14 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.drawing.DotDrawing;
-import org.quorate.crmsh.drawing.PlanGraph;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.crmsh.simulate.StatusOverlay;
+import org.quorate.drawing.DotDrawing;
+import org.quorate.drawing.PlanGraph;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Kind;
 
@@ -31,11 +32,13 @@ record PastTransitions(Session session, HistoryScope scope) {
     private static final Pattern NAME = Pattern.compile("(?:pe-[a-z]+-)?(-?\\d{1,18})(?:\\.bz2)?");
 
     List<ShellCommand> commands() {
-        return List.of(ShellCommand.of("transitions", "", Arity.NONE, _ -> list(_ -> true)),
-                ShellCommand.of("peinputs", "[<number>|<from>:<to> ...] [v]", Arity.ANY, this::inputs),
-                ShellCommand.of("latest", "", Arity.NONE, _ -> show(named("0"), List.of())),
+        return List.of(
+                ShellCommand.of("transitions", "", Arity.NONE, words -> list(words, _ -> true)).withJson(),
+                ShellCommand.of("peinputs", "[<number>|<from>:<to> ...] "
+                        + "[v]", Arity.ANY, this::inputs).withJson(),
+                ShellCommand.of("latest", "", Arity.NONE, this::transition).withJson(),
                 ShellCommand.of("transition", "[log|showdot|save|tags] [<number>] [v] [scores] [<shadow>]",
-                        Arity.ANY, this::transition));
+                        Arity.ANY, this::transition).withJson());
     }
 
     private List<HistoryEvent> adoptions(String query) {
@@ -56,7 +59,15 @@ record PastTransitions(Session session, HistoryScope scope) {
                         + (number == 0 ? "" : number + " ") + "is recorded; see: crm history transitions"));
     }
 
-    private void list(LongPredicate isWanted) {
+    private void list(Arguments arguments, LongPredicate isWanted) {
+        if (arguments.wantsJson()) {
+            session.say("transitions",
+                    Json.list(
+                            adoptions(scope.frame()).stream()
+                                    .filter(event -> isWanted.test(event.transition())).toList(),
+                            HistoryJson::json));
+            return;
+        }
         var events = scope.events(scope.frame() + "&kind=transition&kind=planned&kind=failure");
         var byNumber = events.stream().collect(Collectors.groupingBy(HistoryEvent::transition));
         var text = new HistoryText(TimeWords.local());
@@ -78,8 +89,8 @@ record PastTransitions(Session session, HistoryScope scope) {
     private void inputs(Arguments arguments) {
         var ranges = arguments.texts().stream().filter(word -> !word.equals("v")).map(PastTransitions::range)
                 .reduce(LongPredicate::or).orElse(_ -> true);
-        if (arguments.has("v")) {
-            list(ranges);
+        if (arguments.has("v") || arguments.wantsJson()) {
+            list(arguments, ranges);
         } else {
             scope.print(adoptions(scope.frame()).stream().mapToLong(HistoryEvent::transition).filter(ranges)
                     .mapToObj(number -> "pe-input-" + number));
@@ -105,6 +116,10 @@ record PastTransitions(Session session, HistoryScope scope) {
             }
         }
         var adoption = named(name);
+        if (arguments.wantsJson() && !verb.equals("save")) {
+            session.say(scope.get("events?detail=1&transition=" + adoption.transition()).value());
+            return;
+        }
         switch (verb) {
             case "showdot" -> session.say(DotDrawing.draw(graph(adoption)).stripTrailing());
             case "save" -> save(adoption, shadow.isEmpty() ? "pe-input-" + adoption.transition() : shadow);

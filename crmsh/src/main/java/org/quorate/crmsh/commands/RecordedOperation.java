@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.commands.status.StatusFailures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

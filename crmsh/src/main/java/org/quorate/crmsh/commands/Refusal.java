@@ -31,7 +31,7 @@ public final class Refusal extends RuntimeException {
     }
 
     /** A refusal without a message, for an error that has already been printed. */
-    static Refusal alreadyPrinted(ExitStatus status) {
+    public static Refusal alreadyPrinted(ExitStatus status) {
         return new Refusal(status, List.of());
     }
 

@@ -1,11 +1,14 @@
 package org.quorate.crmsh.commands;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.language.TextDiff;
 
 /** {@code cluster run}, {@code copy}, {@code diff}, {@code enable} and {@code disable}. */
 final class RemoteCommands {
@@ -19,7 +22,8 @@ final class RemoteCommands {
     List<ShellCommand> commands() {
         return List.of(ShellCommand.of("run", "<command> [<node> ...]", Arity.atLeast(1), this::run),
                 ShellCommand.of("copy", "<file> [<node> ...]", Arity.atLeast(1), this::copy),
-                ShellCommand.of("diff", "<file> [--checksum] [<node> ...]", Arity.atLeast(1), this::diff),
+                ShellCommand.of("diff", "<file> [--checksum] [<node> "
+                        + "...]", Arity.atLeast(1), this::diff).withJson(),
                 ShellCommand.of("enable", "[--all|<node> ...]", Arity.ANY,
                         words -> systemctl("enable", words)),
                 ShellCommand.of("disable", "[--all|<node> ...]", Arity.ANY,
@@ -76,13 +80,19 @@ final class RemoteCommands {
                 options.has("--checksum") ? "sha256sum" : "cat", absolute(words.getFirst()).toString()));
         Hosts.refuseFailures(results);
         var first = results.getFirst();
+        var lines = new ArrayList<String>();
         for (var result : results) {
             if (options.has("--checksum")) {
-                session.say(result.host() + ": " + result.text().strip());
+                lines.add(result.host() + ": " + result.text().strip());
             } else if (!Arrays.equals(first.bytes(), result.bytes())) {
-                session.say("--- " + first.host() + "\n+++ " + result.host());
-                TextDiff.lines(first.text(), result.text()).forEach(session::say);
+                lines.addAll(List.of("--- " + first.host(), "+++ " + result.host()));
+                lines.addAll(TextDiff.lines(first.text(), result.text()));
             }
+        }
+        if (arguments.wantsJson()) {
+            session.say("diff", Json.texts(lines));
+        } else {
+            lines.forEach(session::say);
         }
     }
 

@@ -18,7 +18,7 @@ import org.quorate.codec.HistoryJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.HistoryText;
-import org.quorate.crmsh.history.Redaction;
+import org.quorate.codec.Redaction;
 import org.quorate.crmsh.history.SavedReport;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.ConfigurationVersion;

@@ -7,7 +7,7 @@ import org.quorate.model.Operation;
 import org.quorate.status.Troubles;
 
 /** {@code resource failcount}: shows, sets and resets fail counts. */
-final class ResourceFailures {
+public final class ResourceFailures {
 
     private static final long INFINITY = 1_000_000;
 
@@ -74,7 +74,7 @@ final class ResourceFailures {
         }
     }
 
-    static String text(long count) {
+    public static String text(long count) {
         return count >= INFINITY ? "INFINITY" : Long.toString(count);
     }
 }

@@ -91,6 +91,6 @@ final class ResourceLevel implements Level {
                         tracing::trace),
                 ShellCommand.of("untrace", "<rsc> [<op> [<interval>]]", Arity.of(1, 3), tracing::untrace),
                 ShellCommand.of("secret", "<rsc> set|stash|unstash|delete|show|check <param> [<value>]",
-                        Arity.of(3, 4), new ResourceSecrets(session)::secret));
+                        Arity.of(3, 4), new ResourceSecrets(session)::secret).withJson());
     }
 }

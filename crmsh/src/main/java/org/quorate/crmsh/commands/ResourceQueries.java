@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.commands.status.StatusResources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.ResourceLineJson;
-import org.quorate.crmsh.language.Printer;
+import org.quorate.language.Printer;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;

@@ -32,6 +32,10 @@ final class ResourceSecrets {
             fields.put("value", arguments.maybe(3).orElseGet(() -> askValue(arguments)));
         }
         var reply = session.api().post("/v1/resource/secret", fields);
+        if (arguments.wantsJson()) {
+            session.say(reply.value());
+            return;
+        }
         var name = arguments.text(2) + " of " + arguments.text(0);
         switch (verb) {
             case "show" -> printValue(name, reply);

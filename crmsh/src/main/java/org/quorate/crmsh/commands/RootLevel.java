@@ -1,5 +1,7 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.commands.rehearsal.DrillCommand;
+import org.quorate.crmsh.commands.rehearsal.SurviveCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -27,12 +29,16 @@ public final class RootLevel implements Level {
                 ShellCommand.of("verify", "[scores]", Arity.of(0, 1), this::verify),
                 ShellCommand.of("lint", "[<file>]", Arity.of(0, 1), new LintCommand(session)::run).withJson(),
                 ShellCommand.of("simulate", SimulateCommand.USAGE, Arity.ANY, simulate::run),
+                ShellCommand.of("survive", "", Arity.NONE, words -> new SurviveCommand(session).run(words))
+                        .withJson(),
+                ShellCommand.of("drill", DrillCommand.USAGE, Arity.atLeast(2),
+                        words -> new DrillCommand(session).run(words)).withJson(),
                 new AtCommand(session).command(), new ReportCommand(session).command(),
                 ShellCommand.of("demo", "[<option> ...]", Arity.ANY, this::demo));
     }
 
     private static Set<String> levels() {
-        var names = new TreeSet<>(List.of("changes", "cluster", "corosync", "history", "import",
+        var names = new TreeSet<>(List.of("access", "changes", "cluster", "corosync", "history", "import",
                 "maintenance", "node", "options", "ra", "resource", "sbd", "site"));
         names.addAll(ConfigurationLevels.NAMES);
 
@@ -59,6 +65,7 @@ public final class RootLevel implements Level {
 
     Level makeLevel(String name) {
         return switch (name) {
+            case "access" -> new AccessLevel(session);
             case "cluster" -> new ClusterLevel(session);
             case "corosync" -> new CorosyncLevel(session);
             case "changes" -> new ChangesLevel(session);

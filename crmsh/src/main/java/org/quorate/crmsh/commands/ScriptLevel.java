@@ -5,14 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Parsed;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Printer.Arrangement;
 import org.quorate.crmsh.wizard.Wizard;
 import org.quorate.crmsh.wizard.Wizards;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
+import org.quorate.language.Parsed;
+import org.quorate.language.Printer;
+import org.quorate.language.Printer.Arrangement;
 import org.quorate.model.OptionKind;
 
 /** {@code crm script}: wizards that configure a service from a few parameters. */
@@ -39,23 +40,37 @@ final class ScriptLevel implements Level {
     @Override
     public List<ShellCommand> commands() {
         var all = new ArrayList<>(staging.onLatest(List.of(
-                ShellCommand.of("list", "[all] [names]", Arity.of(0, 2), this::list),
-                ShellCommand.of("show", "<script> [all]", Arity.of(1, 2), this::show).alias("describe",
-                        "info"),
+                ShellCommand.of("list", "[all] [names]", Arity.of(0, 2), this::list).withJson(),
+                ShellCommand.of("show", "<script> "
+                        + "[all]", Arity.of(1, 2), this::show).withJson().alias("describe",
+                                "info"),
                 ShellCommand.of("verify", PARAMETERS, Arity.atLeast(1),
                         words -> print(filled(wizard(words), values(words)))),
                 ShellCommand.of("run", PARAMETERS, Arity.atLeast(1), this::run))));
         all.add(ShellCommand.replaced("json",
-                "a program gets the same from: crm script list names, show, verify"));
+                "a program gets the same from: crm script list --json, show --json, verify"));
         return all;
     }
 
     private void list(Arguments arguments) {
         Keywords.check("list", arguments.texts(), List.of("all", "names"));
+        if (arguments.wantsJson()) {
+            session.say("scripts", Json.list(Wizards.ALL, ScriptLevel::json));
+            return;
+        }
         Wizards.ALL.forEach(wizard -> session
                 .say(arguments.has("names")
                         ? wizard.name()
                         : "%-16s %s".formatted(wizard.name(), wizard.title())));
+    }
+
+    private static Json json(Wizard wizard) {
+        return Json.object().put("name", wizard.name()).put("title", wizard.title())
+                .put("needs", wizard.needs())
+                .put("parameters", Json.list(wizard.inputs(),
+                        input -> Json.object().put("name", input.name()).put("help", input.help())
+                                .put("required", input.isRequired()).put("default", input.fallback()).done()))
+                .done();
     }
 
     private static Wizard wizard(Arguments arguments) {
@@ -67,6 +82,10 @@ final class ScriptLevel implements Level {
     private void show(Arguments arguments) {
         Keywords.check("show", arguments.from(1), List.of("all"));
         var wizard = wizard(arguments);
+        if (arguments.wantsJson()) {
+            session.say(json(wizard));
+            return;
+        }
         session.say(wizard.name() + ": " + wizard.title());
         Wrapping.wrap("Needs: ", wizard.needs(), session.screen().traits().width()).forEach(session::say);
         for (var input : wizard.inputs()) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.quorate.crmsh.language.Printer;
+import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.codec.Redaction;
 import org.quorate.model.Limits;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
@@ -136,22 +137,48 @@ public final class Session implements AutoCloseable {
     }
 
     /** Prints text: without control codes on a terminal, and unchanged to a pipe. */
-    void say(String text) {
+    public void say(String text) {
         screen.line(isTerminal ? Printable.text(text) : text);
     }
 
     /** Prints coloured text ({@link Paint}) that has no other control codes. */
-    void sayPainted(String text) {
+    public void sayPainted(String text) {
         screen.line(preferences().hasOutput("plain") ? OutputStyle.plain(text) : text);
     }
 
     /** Prints a value so that a program reads it unchanged and a terminal shows it safely. */
-    void say(Json value) {
+    public void say(Json value) {
         screen.line(value.line());
     }
 
+    /**
+     * Prints lines, or with {@code --json} an object that has them as a list. Either way a terminal gets no
+     * secret.
+     */
+    void sayLines(Arguments arguments, String field, List<String> lines) {
+        if (arguments.wantsJson()) {
+            sayHiding(Json.object().put(field, Json.texts(lines)).done());
+        } else {
+            lines.forEach(this::sayConfiguration);
+        }
+    }
+
+    /** Prints a text, or with {@code --json} an object that has it. */
+    void sayValue(Arguments arguments, String field, String text) {
+        if (arguments.wantsJson()) {
+            say(field, Json.text(text));
+        } else {
+            say(text);
+        }
+    }
+
+    /** Prints JSON that may hold parts of the configuration, as {@link #sayConfiguration} prints text. */
+    void sayHiding(Json value) {
+        say(isTerminal ? new Redaction(_ -> false).of(value) : value);
+    }
+
     /** Prints a JSON object with one field. */
-    void say(String field, Json value) {
+    public void say(String field, Json value) {
         say(Json.object().put(field, value).done());
     }
 
@@ -190,7 +217,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Asks the user yes or no, unless a command-line option gives the answer. */
-    boolean confirms(String question) {
+    public boolean confirms(String question) {
         if (options.has(ShellOptions.Flag.FORCE)) {
             return true;
         }
@@ -211,17 +238,17 @@ public final class Session implements AutoCloseable {
     }
 
     /** Returns the status of the running cluster. Refuses if the shell works on a CIB file. */
-    ClusterStatus clusterStatus() {
+    public ClusterStatus clusterStatus() {
         return StatusJson.status(clusterStatusJson());
     }
 
     /** The status of the cluster, or what a CIB file says of it. */
-    ClusterStatus status() {
+    public ClusterStatus status() {
         return StatusJson.status(get("/v1/status"));
     }
 
     /** The status, if the daemon answers in time. */
-    Optional<ClusterStatus> status(Duration limit) {
+    public Optional<ClusterStatus> status(Duration limit) {
         return api.tryGet("/v1/status", limit) instanceof CallResult.Done(var status)
                 ? Optional.of(StatusJson.status(status))
                 : Optional.empty();
@@ -235,12 +262,12 @@ public final class Session implements AutoCloseable {
         return get("/v1/status");
     }
 
-    ApiCalls api() {
+    public ApiCalls api() {
         return api;
     }
 
     /** Sends a GET request and returns the body. {@link #api} has the other kinds of call. */
-    JsonAt get(String pathAndQuery) {
+    public JsonAt get(String pathAndQuery) {
         return api.get(pathAndQuery);
     }
 

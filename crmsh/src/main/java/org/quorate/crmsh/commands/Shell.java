@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.codec.CodecException;
 import org.quorate.crmsh.commands.Vocabulary.Meaning;
-import org.quorate.crmsh.language.Lexer;
-import org.quorate.crmsh.language.Token;
+import org.quorate.language.Lexer;
+import org.quorate.language.Token;
 
 /**
  * Interprets command lines: resolves the level and the command, runs the command and prints any error. A
@@ -211,6 +211,7 @@ public final class Shell {
             throw Refusal.usage("usage: crm " + (level == root ? "" : level.name() + " ")
                     + new Manual().usage(level.name(), command.name()).orElse(usage));
         }
+        LocalCommands.refuseIfRemote(session, level, command);
         if (LongOutput.isOf(level, command)) {
             paged(() -> command.action().run(arguments));
         } else {

@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.crmsh.language.Token;
+import org.quorate.language.Token;
 
 /**
  * A command of a level.

@@ -1,14 +1,18 @@
 package org.quorate.crmsh.commands;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import org.quorate.cib.ConfigurationCib;
+import org.quorate.codec.Json;
+import org.quorate.codec.Redaction;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.drawing.ConfigurationGraph;
-import org.quorate.crmsh.drawing.DotDrawing;
-import org.quorate.crmsh.drawing.SvgDrawing;
-import org.quorate.crmsh.language.Printer;
-import org.quorate.crmsh.language.Printer.Arrangement;
+import org.quorate.drawing.ConfigurationGraph;
+import org.quorate.drawing.DotDrawing;
+import org.quorate.drawing.SvgDrawing;
+import org.quorate.language.Printer;
+import org.quorate.language.Printer.Arrangement;
+import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
@@ -25,18 +29,19 @@ final class ShowCommands {
     }
 
     List<ShellCommand> commands() {
-        return List.of(ShellCommand.of("show", "[xml] [<selection> ...]", Arity.ANY, this::show),
-                ShellCommand.of("diff", "", Arity.NONE, _ -> diff()),
-                ShellCommand.of("get_property", "[-t|--true] [<name> ...]", Arity.ANY, this::property)
+        return List.of(ShellCommand.of("show", "[xml] [<selection> ...]", Arity.ANY, this::show).withJson(),
+                ShellCommand.of("diff", "", Arity.NONE, this::diff).withJson(),
+                ShellCommand.of("get_property", "[-t|--true] [<name> "
+                        + "...]", Arity.ANY, this::property).withJson()
                         .alias("get-property", "show-property", "show_property"),
                 ShellCommand.of("graph", "[dot [<file> [dot|svg]]]", Arity.of(0, 3), this::graph),
-                ShellCommand.of("schema", "[<schema>]", Arity.of(0, 1), this::schema),
+                ShellCommand.of("schema", "[<schema>]", Arity.of(0, 1), this::schema).withJson(),
                 ShellCommand.of("upgrade", "[force]", Arity.of(0, 1), this::upgrade));
     }
 
     private void show(Arguments arguments) {
         if (arguments.texts().equals(List.of("changed"))) {
-            diff();
+            diff(arguments);
             return;
         }
         var printer = new Printer(session.agents());
@@ -45,14 +50,25 @@ final class ShowCommands {
         var arrangement = session.preferences().isOn(Preference.SORT_ELEMENTS)
                 ? Arrangement.SORTED
                 : Arrangement.AS_DEFINED;
-        chosen.parts(printer, arrangement)
-                .forEach(part -> session.sayConfiguration(obscured.in(part.stripTrailing())));
+        if (arguments.wantsJson()) {
+            var json = chosen.json(printer);
+            session.sayHiding(obscured.otherWords().size() < arguments.size()
+                    ? new Redaction(obscured::hides).of(json)
+                    : json);
+        } else {
+            chosen.parts(printer, arrangement)
+                    .forEach(part -> session.sayConfiguration(obscured.in(part.stripTrailing())));
+        }
         chosen.refuseUnknown(printer);
     }
 
-    void diff() {
-        TextDiff.objects(new Printer(session.agents()), staging.workspace().base(), staging.now())
-                .forEach(session::sayConfiguration);
+    private void diff(Arguments arguments) {
+        session.sayLines(arguments, "diff", changes());
+    }
+
+    /** The staged changes, as lines of a diff. */
+    List<String> changes() {
+        return TextDiff.objects(new Printer(session.agents()), staging.workspace().base(), staging.now());
     }
 
     private void property(Arguments arguments) {
@@ -62,7 +78,10 @@ final class ShowCommands {
         if (names.isEmpty() && isTest) {
             throw Refusal.usage("get_property: -t needs the name of a cluster option");
         }
-        if (names.isEmpty()) {
+        var values = new LinkedHashMap<String, String>();
+        if (names.isEmpty() && arguments.wantsJson()) {
+            OptionCatalog.PROPERTIES.options().forEach(option -> names.add(option.name()));
+        } else if (names.isEmpty()) {
             OptionCatalog.PROPERTIES.options().forEach(option -> session.say(option.name()));
         }
         for (var name : names) {
@@ -71,7 +90,13 @@ final class ShowCommands {
                         throw Refusal.because(why);
                     });
             var value = OptionCatalog.property(now, name);
-            session.say(isTest ? Boolean.toString(OptionKind.isTrue(value)) : value);
+            values.put(name, isTest ? Boolean.toString(OptionKind.isTrue(value)) : value);
+            if (!arguments.wantsJson()) {
+                session.say(values.getOrDefault(name, ""));
+            }
+        }
+        if (arguments.wantsJson()) {
+            session.say("properties", Json.texts(values));
         }
     }
 
@@ -93,7 +118,7 @@ final class ShowCommands {
 
     private void schema(Arguments arguments) {
         if (arguments.size() == 0) {
-            session.say(schema());
+            session.sayValue(arguments, "schema", schema());
         } else if (!arguments.has(schema())) {
             throw Refusal.because("schema: XML is always saved as " + schema()
                     + "; a CIB of another schema is converted by: configure load xml update FILE");

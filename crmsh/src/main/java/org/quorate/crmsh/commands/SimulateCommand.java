@@ -10,13 +10,11 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.cib.Cib;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.SimulationJson;
 import org.quorate.codec.SimulationText;
-import org.quorate.crmsh.drawing.DotDrawing;
-import org.quorate.crmsh.drawing.PlanGraph;
-import org.quorate.crmsh.drawing.SvgDrawing;
 import org.quorate.crmsh.simulate.Batch;
 import org.quorate.crmsh.simulate.InputFile;
 import org.quorate.crmsh.simulate.SimulateArguments;
@@ -25,6 +23,9 @@ import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
 import org.quorate.crmsh.simulate.SimulateOptions.Source;
 import org.quorate.crmsh.simulate.StatusOverlay;
+import org.quorate.drawing.DotDrawing;
+import org.quorate.drawing.PlanGraph;
+import org.quorate.drawing.SvgDrawing;
 import org.quorate.model.Configuration;
 import org.quorate.pacemaker.SavedStatus;
 import org.quorate.policy.Plan;
@@ -38,7 +39,7 @@ import org.quorate.policy.play.WhatIf;
 /** {@code crm simulate}: shows the actions that a cluster would take, and the resulting state. */
 final class SimulateCommand {
 
-    static final String USAGE = "--input <file>|--live|--inputs <dir> --out <dir> [<option> ...]";
+    static final String USAGE = "--input <file>|--live|--inputs <dir> --out <dir> [--json] [<option> ...]";
 
     private final Session session;
     private final InstantSource clock;
@@ -49,7 +50,9 @@ final class SimulateCommand {
     }
 
     void run(Arguments arguments) {
-        var options = options(arguments.texts());
+        var options = options(arguments.texts().stream()
+                .flatMap(word -> word.equals("--json") ? Stream.of("--format", "json") : Stream.of(word))
+                .toList());
         switch (options.source()) {
             case Source.Directory(var inputs, var out) -> runBatch(inputs, out);
             case Source.File(var file) -> run(options, name(file), read(file));

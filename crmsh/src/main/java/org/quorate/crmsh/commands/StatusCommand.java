@@ -4,11 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.commands.status.StatusSections;
+import org.quorate.crmsh.commands.status.StatusView;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
+import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 
 /** {@code crm status}: prints the status once, or after every change with {@code --watch}. */
@@ -17,10 +21,13 @@ final class StatusCommand {
     /** How long one call of {@code --watch} waits for a change before it asks again. */
     private static final Duration WATCH = Duration.ofSeconds(30);
 
+    /** The status is shown without the outlook if that takes longer. */
+    private static final Duration OUTLOOK = Duration.ofSeconds(3);
+
     /** The page always shows inactive resources, so {@code inactive} adds nothing. */
     private static final List<String> OPTIONS = List.of("--json", "--watch", "xml", "html", "bynode",
             "inactive", "ops", "timing", "failcounts", "verbose", "quiet", "simple", "tickets", "noheaders",
-            "detail", "brief", "full");
+            "detail", "brief", "full", "nagios");
 
     private final Session session;
 
@@ -34,6 +41,10 @@ final class StatusCommand {
                 throw Refusal.usage("status: unknown option '" + word + "'"
                         + Suggestion.hint(word, OPTIONS));
             }
+        }
+        if (arguments.has("nagios")) {
+            nagios();
+            return;
         }
         if (arguments.has("xml") || arguments.has("html")
                 || (session.isOnFile() && !arguments.has("--json"))) {
@@ -64,13 +75,41 @@ final class StatusCommand {
         }
     }
 
+    /**
+     * The exit code is Nagios': 0 for OK, 1 for WARNING, 2 for CRITICAL. A daemon that does not answer is
+     * critical.
+     */
+    private void nagios() {
+        var level = Assessment.Level.CRITICAL;
+        try {
+            var status = session.clusterStatus();
+            var assessment = Assessment.of(status);
+            session.say(new StatusSections(status, new Paint(false)).nagios(assessment));
+            level = assessment.level();
+        } catch (Refusal refusal) {
+            session.say("QUORATE CRITICAL "
+                    + "- "
+                    + String.valueOf(refusal.getMessage()).lines().findFirst().orElse("").replace('|', '/'));
+        }
+        if (level != Assessment.Level.OK) {
+            throw Refusal.alreadyPrinted(
+                    level == Assessment.Level.DEGRADED ? ExitStatus.REFUSED : ExitStatus.USAGE);
+        }
+    }
+
+    private JsonAt outlook() {
+        return session.api().tryGet("/v1/outlook", OUTLOOK) instanceof CallResult.Done(var outlook)
+                ? outlook
+                : JsonAt.root(Json.nothing());
+    }
+
     private String page(ClusterStatus status, Set<String> forms) {
         var traits = session.screen().traits();
         var sections = new StatusSections(status, new Paint(traits.hasColours()));
         if (forms.contains("simple") || forms.contains("quiet")) {
             return sections.oneLine();
         }
-        var lines = new ArrayList<>(List.of(new StatusView(traits).render(status, forms)));
+        var lines = new ArrayList<>(List.of(new StatusView(traits).render(status, forms, outlook())));
         boolean isFull = forms.contains("full") || forms.contains("verbose");
         if (isFull || forms.contains("detail")) {
             lines.addAll(sections.nodeAttributes());

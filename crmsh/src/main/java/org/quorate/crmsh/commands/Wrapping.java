@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Wraps text to the width of the screen. */
-final class Wrapping {
+public final class Wrapping {
 
     private static final int NARROWEST = 20;
 
@@ -22,7 +22,7 @@ final class Wrapping {
      * Breaks lines at spaces, but not inside a quoted command that fits on one line. Continuation lines are
      * indented by the length of the prefix.
      */
-    static List<String> wrap(String prefix, String text, int width) {
+    public static List<String> wrap(String prefix, String text, int width) {
         int room = Math.max(NARROWEST, width - prefix.length());
         var lines = new ArrayList<String>();
         var line = new StringBuilder();

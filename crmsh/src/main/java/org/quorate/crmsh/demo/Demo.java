@@ -25,7 +25,8 @@ public final class Demo {
             Starts three nodes on this machine, each in its own network namespace, and loads
             config-examples/web-vip. It shows what a client sees when the active node dies, when
             it returns, during a planned move and in a blackout. Then it opens the crm prompt of
-            the running cluster. Quitting removes everything. It needs no root.
+            the running cluster, and prints the address of its page. Quitting removes
+            everything. It needs no root.
 
             With mysql: a database on two machines with a kernel and a replicated disk (DRBD)
             each, and an arbiter (config-examples/mysql-drbd). The machine that serves loses its
@@ -116,7 +117,7 @@ public final class Demo {
         return DONE;
     }
 
-    private static void explainPrompt(DemoOptions.Subject subject, LabCluster cluster) {
+    private static void explainPrompt(DemoOptions.Subject subject, LabCluster cluster) throws IOException {
         try (var display = Display.open(false)) {
             display.say("");
             display.say(
@@ -125,6 +126,11 @@ public final class Demo {
                             + ". Things to try:");
             var resource = subject == DemoOptions.Subject.MYSQL ? "disk" : "web";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
+            display.say("  survive             history incident");
+            if (subject != DemoOptions.Subject.MYSQL) {
+                display.say("Its page; the browser warns once, because the cluster made the certificate:");
+                display.say(DemoPage.address(cluster));
+            }
             display.say("quit ends the demo and removes the cluster.");
         }
     }
@@ -139,6 +145,7 @@ public final class Demo {
             introduce(display, nodes, lab.isolation());
             var cluster = LabCluster.setUp(lab,
                     new LabCluster.Plan("demo", home, List.of(), LabCluster.Security.TLS));
+            DemoPage.turnOn(cluster);
             display.event("lab", "quorated setup has made keys and settings for n1, n2" + (isPair
                     ? ""
                     : ", n3"));

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.demo;
 
+import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -134,6 +135,12 @@ public final class LabCluster {
     /** The folder with a node's settings, keys and data, as a path inside the node. */
     public Path folder(LabNode node) {
         return node.disk().resolve("quorate");
+    }
+
+    /** Adds a line to a node's settings, for the next start of its daemon. */
+    public void addSetting(LabNode node, String line) throws IOException {
+        Files.writeString(node.seenFromHere(folder(node).resolve("quorated.conf")), line + "\n",
+                StandardOpenOption.APPEND);
     }
 
     /** The daemon's log file, as a path inside the node. Restarts append to it. */

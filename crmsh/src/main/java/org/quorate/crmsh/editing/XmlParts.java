@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.Element;
-import org.quorate.crmsh.language.Printer;
+import org.quorate.language.Printer;
 
 /** Takes some objects out of a {@code <configuration>} element, and puts them back. */
 public final class XmlParts {

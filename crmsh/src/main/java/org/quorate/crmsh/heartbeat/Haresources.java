@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.crmsh.imported.AddressAgent;
 import org.quorate.crmsh.imported.FreeIds;
-import org.quorate.crmsh.language.AgentKnowledge;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.model.AgentName;
 import org.quorate.model.Fall;

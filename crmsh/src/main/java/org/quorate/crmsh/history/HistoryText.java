@@ -49,14 +49,15 @@ public record HistoryText(TimeWords times) {
     }
 
     public List<String> page(JsonAt incident) {
-        var timeline = incident.list("timeline", HistoryJson::event);
+        var timeline = incident.list("timeline", HistoryJson::event).stream()
+                .filter(event -> event.kind() != Kind.TRANSITION).toList();
         var cause = timeline.getFirst();
         var page = new ArrayList<String>();
         page.add("Incident " + incident.whole("number") + ", " + times.text(cause.at()));
-        section(page, "Cause", List.of(cause.text()));
+        section(page, "Cause", List.of(plain(cause)));
         section(page, "Outage", outages(incident, cause));
         section(page, "What happened", happened(timeline, incident.whole("omitted")));
-        section(page, "What was tried", tried(timeline));
+
         timeline.stream().filter(event -> event.kind() == Kind.FAILURE).limit(MOST_OUTPUTS)
                 .forEach(failure -> output(page, failure));
         section(page, "What to change", incident.list("advice", line -> "- " + line.text()));
@@ -81,12 +82,23 @@ public record HistoryText(TimeWords times) {
         if (all.isEmpty()) {
             return List.of("none");
         }
-        var lines = new ArrayList<>(all.stream().limit(MOST_OUTAGES).toList());
+        var lines = new ArrayList<String>();
+        boolean isOver = incident.field("outages").items().stream()
+                .allMatch(outage -> List.of("recovered", "deleted").contains(outage.text("end")));
+        var total = incident.maybe("outage").filter(_ -> isOver).map(JsonAt::duration);
+        total.ifPresent(time -> lines.add(Seconds.text(time) + " without service"));
+        all.stream().limit(MOST_OUTAGES).forEach(line -> lines.add((total.isPresent() ? "  " : "") + line));
         if (all.size() > MOST_OUTAGES) {
             lines.add("and " + (all.size() - MOST_OUTAGES) + " more");
         }
         if (!cause.fact(Fact.UNNOTICED).isEmpty()) {
-            lines.add("plus " + (cause.kind() == Kind.NODE_LOST ? "at least " : "up to ")
+            boolean isLoss = cause.kind() == Kind.NODE_LOST;
+            lines.add((isLoss && total.isPresent()
+                    ? "  and "
+                    : isLoss
+                            ? "plus at least "
+                            : "plus up "
+                                    + "to ")
                     + cause.fact(Fact.UNNOTICED) + " before the cluster noticed");
         }
         return lines;
@@ -109,7 +121,8 @@ public record HistoryText(TimeWords times) {
         for (var event : timeline) {
             lines.add(String.format(Locale.ROOT, "%+7d ms  %s%s  %s",
                     Duration.between(timeline.getFirst().at(), event.at()).toMillis(), event.node(),
-                    " ".repeat(width - event.node().length()), event.text()));
+                    " ".repeat(width - event.node().length()),
+                    (event.kind() == Kind.PLANNED ? "decided: " : "") + plain(event)));
         }
         if (omitted > 0) {
             lines.add(lines.size() / 2, "... " + omitted + " more events; see: crm history events");
@@ -117,13 +130,10 @@ public record HistoryText(TimeWords times) {
         return lines;
     }
 
-    private static List<String> tried(List<HistoryEvent> timeline) {
-        var lines = timeline.stream().skip(1)
-                .filter(event -> event.transition() != 0 && !event.fact(Fact.EXIT).isEmpty())
-                .map(event -> event.fact(Fact.OPERATION) + " "
-                        + (event.resource().isEmpty() ? "" : event.resource() + " on ") + event.node()
-                        + (event.kind() == Kind.FAILURE ? ": FAILED" : ": ok"))
-                .toList();
-        return lines.isEmpty() ? List.of("nothing") : lines;
+    /** Without the internal words that events of earlier releases have, and those of monitors. */
+    private static String plain(HistoryEvent event) {
+        return event.text().strip().replaceFirst(" \\(incarnation \\d+\\)", "").replaceFirst("silent for "
+                + "\\{[^=]*=(\\d+)ms.*", "not heard for $1 ms")
+                .replaceFirst("^monitor_\\d+ of", "monitor of");
     }
 }

@@ -2,7 +2,7 @@ package org.quorate.crmsh.imported;
 
 import java.util.Collection;
 import java.util.regex.Pattern;
-import org.quorate.crmsh.language.ProblemLocator;
+import org.quorate.language.ProblemLocator;
 import org.quorate.model.Problem;
 
 /** An input file: its name for messages, and its text with LF line ends. */

@@ -117,6 +117,11 @@ public final class NamespaceLab implements Lab {
         }
     }
 
+    /** Makes a port of the lab reachable from this machine. */
+    public Relay relay(String address, int port) throws IOException {
+        return new Relay(client, address, port);
+    }
+
     /** Whether each namespace node has a cgroup v2 tree of its own. That needs root. */
     public boolean hasCgroups() {
         return cgroups != null;

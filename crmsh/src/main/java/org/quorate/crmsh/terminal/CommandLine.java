@@ -5,12 +5,14 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.crmsh.commands.ShellOptions;
-import org.quorate.crmsh.commands.ShellOptions.Flag;
+import org.quorate.crmsh.client.Remote;
 import org.quorate.crmsh.commands.Preference;
 import org.quorate.crmsh.commands.Refusal;
+import org.quorate.crmsh.commands.ShellOptions;
+import org.quorate.crmsh.commands.ShellOptions.Flag;
 import org.quorate.crmsh.commands.UserPreferences;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
@@ -23,13 +25,14 @@ import org.quorate.model.Suggestion;
  * @param history the report that {@code history} reads; empty: the cluster
  */
 record CommandLine(ShellOptions options, String script, Colours colours, String shadow, String history,
-        List<String> words) {
+        Optional<Remote> remote, List<String> words) {
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
     private static final Set<String> WITH_VALUE = Set.of("-f", "--file", "-t", "--timeout", "-m", "--message",
-            "--socket", "--settings", "-D", "--display", "-c", "--cib", "-o", "--opt", "-H", "--history");
+            "--socket", "--settings", "-D", "--display", "-c", "--cib", "-o", "--opt", "-H", "--history",
+            "--host");
     private static final List<String> LONG = List.of("--file", "--force", "--wait", "--timeout", "--message",
-            "--socket", "--settings", "--display", "--cib", "--version", "--help", "--no", "--opt");
+            "--socket", "--settings", "--display", "--cib", "--version", "--help", "--no", "--opt", "--host");
 
     /** When to use colours. */
     enum Colours {
@@ -79,11 +82,14 @@ record CommandLine(ShellOptions options, String script, Colours colours, String 
         private String history = "";
         private @Nullable Path settings;
         private @Nullable Path socket;
+        private final String token;
+        private Optional<Remote> remote = Optional.empty();
         private int at;
 
         Reading(List<String> arguments, Map<String, String> environment) {
             this.preferences = UserPreferences.of(environment);
             this.shadow = environment.getOrDefault("CIB_shadow", "");
+            this.token = environment.getOrDefault("QUORATE_TOKEN", "");
             this.arguments = arguments;
         }
 
@@ -101,7 +107,7 @@ record CommandLine(ShellOptions options, String script, Colours colours, String 
             return new Result.Run(
                     new CommandLine(new ShellOptions(flags, limit, message, settings, socket, preferences),
                             script,
-                            colours(), shadow, history,
+                            colours(), shadow, history, remote,
                             List.copyOf(arguments.subList(at, arguments.size()))));
         }
 
@@ -147,6 +153,13 @@ record CommandLine(ShellOptions options, String script, Colours colours, String 
                 case "-m", "--message" -> message = value;
                 case "-c", "--cib" -> shadow = value;
                 case "-H", "--history" -> history = value;
+                case "--host" -> {
+                    try {
+                        remote = Optional.of(Remote.of(value, token));
+                    } catch (IllegalArgumentException e) {
+                        return String.valueOf(e.getMessage());
+                    }
+                }
                 case "--socket" -> socket = Path.of(value);
                 case "--settings" -> settings = Path.of(value);
                 case "-D", "--display" -> preferences = preferences.with(Preference.OUTPUT, value);

@@ -7,7 +7,7 @@ import org.quorate.crmsh.commands.ExitStatus;
 import org.quorate.crmsh.commands.RootLevel;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 import org.quorate.model.Release;
 
 /**
@@ -72,7 +72,7 @@ public final class Crm {
         boolean isPrompt = line.script().isEmpty() && screen.isKeyboard()
                 && (line.words().isEmpty() || isLevel(line.words()));
         var place = DaemonPlace.find(line.options().settingsFile(), line.options().socketFile(),
-                System.getenv());
+                System.getenv()).at(line.remote());
         if (isPrompt) {
             return new Prompt(line, place, screen).run();
         }

@@ -21,7 +21,7 @@ import org.quorate.crmsh.commands.ExitStatus;
 import org.quorate.crmsh.commands.LiveKnowledge;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** The interactive prompt: reads and runs lines until the user quits. */
 final class Prompt {

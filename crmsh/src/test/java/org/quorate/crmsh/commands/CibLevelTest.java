@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** Tests shadow CIBs, with a CIB file in place of the cluster. */
 class CibLevelTest {

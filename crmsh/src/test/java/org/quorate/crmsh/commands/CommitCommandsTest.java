@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 
 /** Tests a commit's output, its questions and its requests to the daemon. */
 class CommitCommandsTest {

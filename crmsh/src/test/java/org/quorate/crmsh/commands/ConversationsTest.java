@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.language.TextDiff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

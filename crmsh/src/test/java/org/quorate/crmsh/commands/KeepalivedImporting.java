@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** Imports the files of n1 and n2 with the shell, and simulates what it prints. */
 abstract class KeepalivedImporting {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 class LintCommandTest {
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** Runs one-shot commands as {@code CIB_file=FILE crm ...} does. */
 final class LoadedCib {

@@ -62,12 +62,21 @@ class ManualTest {
 
     @Test
     void agreesWithTheUsageOfEveryCommand() {
-        for (var level : RootLevel.LEVELS.stream().filter(name -> !name.equals("configure")).toList()) {
-            for (var command : described(level)) {
-                assertThat(new Manual().sections(level)).extracting(Manual.Section::usage)
-                        .contains((command.name() + " " + command.usage()).strip());
-            }
-        }
+        assertThat(RootLevel.LEVELS.stream().filter(name -> !name.equals("configure"))
+                .flatMap(level -> described(level).stream()
+                        .map(command -> (command.name() + " " + command.usage()).strip())
+                        .filter(usage -> new Manual().sections(level).stream()
+                                .noneMatch(section -> section.usage().equals(usage)))
+                        .map(usage -> level + ": " + usage)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("levels")
+    void whatListsOrShowsHasJson(String level) {
+        assertThat(described(level).stream()
+                .filter(command -> command.name().matches("list.*|show|status|info|diff|get.*"))
+                .filter(command -> !command.usage().contains("--json")).map(ShellCommand::name)).isEmpty();
     }
 
     @Test

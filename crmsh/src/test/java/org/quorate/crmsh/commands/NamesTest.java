@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.language.TextDiff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -8,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Printer;
+import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 
 class NamesTest {

@@ -3,8 +3,8 @@ package org.quorate.crmsh.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 

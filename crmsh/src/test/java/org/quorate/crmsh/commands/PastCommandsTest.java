@@ -21,8 +21,8 @@ import org.quorate.codec.Json;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.state.ConfigurationChange;
 

@@ -14,7 +14,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 class ResourceSecretsTest {
 

@@ -13,9 +13,9 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
+import org.quorate.language.Lexer;
 import org.quorate.model.ConfigurationEdit;
 
 /** The base of tests that run a shell against a daemon with canned replies. */

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 
 /** A terminal hides secrets. Saved or piped output includes them, because it may serve as a backup. */
 class ShownSecretsTest {

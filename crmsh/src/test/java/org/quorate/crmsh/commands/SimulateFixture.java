@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** The base of the {@code crm simulate} tests: sample configurations in a temporary folder. */
 abstract class SimulateFixture {

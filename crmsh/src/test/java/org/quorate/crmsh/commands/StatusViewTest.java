@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import org.quorate.crmsh.commands.status.StatusView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -97,6 +98,7 @@ class StatusViewTest {
                 demo  quorate, 3 of 4 nodes, DC n3, working (1 of 4 actions done)  (seen by n1)
                 ! UNSAFE: fencing-enabled=false: a node that does not answer is considered dead
                           without proof at all
+                CRITICAL: ip is stopped; httpd has failed; node n4 is in standby; and 1 more.
 
                   * n1  online        for 10 min, site=a
                   - n2  lost          for 30 s

@@ -12,7 +12,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /**
  * Tests the requests of {@code crm cluster add}, {@code remove} and {@code replace}, and the next steps that

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.language.Lexer;
+import org.quorate.language.Lexer;
 
 /** Tests {@code CIB_file=FILE crm ...}, which needs no daemon. */
 class WorkOnAFileTest {

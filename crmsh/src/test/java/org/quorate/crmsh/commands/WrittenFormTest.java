@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.Layouts;
 import org.quorate.model.ResourceId;
 

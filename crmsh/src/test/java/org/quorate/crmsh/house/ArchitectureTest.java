@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the shell's dependencies: language and completion are pure, only the terminal uses jline, and
+ * Checks the shell's dependencies: the importers and completion are pure, only the terminal uses jline, and
  * only the client may use Jackson.
  */
 class ArchitectureTest {
@@ -26,14 +26,13 @@ class ArchitectureTest {
 
     static List<ArchRule> rules() {
         return List.of(
-                pure("language", SHELL + "language..", "org.quorate.cib.."),
-                pure("imported", SHELL + "language..", SHELL + "imported.."),
-                pure("heartbeat", SHELL + "language..", SHELL + "imported..", SHELL + "lint..",
+                pure("imported", SHELL + "imported.."),
+                pure("heartbeat", SHELL + "imported..", SHELL + "lint..",
                         SHELL + "heartbeat.."),
                 pure("lint", SHELL + "lint.."),
-                pure("keepalived", SHELL + "language..", SHELL + "imported..", SHELL + "lint..",
+                pure("keepalived", SHELL + "imported..", SHELL + "lint..",
                         SHELL + "keepalived.."),
-                pure("completion", SHELL + "language..", SHELL + "completion.."),
+                pure("completion", SHELL + "completion.."),
                 noClasses().that().resideOutsideOfPackage(SHELL + "terminal..")
                         .should().dependOnClassesThat().resideInAPackage("org.jline..")
                         .as("only terminal imports jline"),
@@ -71,7 +70,8 @@ class ArchitectureTest {
                         "java.util", "java.util.function", "java.util.regex", "java.util.stream",
                         "java.time..",
                         "java.math", "org.jspecify..", "org.quorate.membership", "org.quorate.model..",
-                        "org.quorate.rules..", "org.quorate.agent..", "org.quorate.state..")
+                        "org.quorate.rules..", "org.quorate.language..", "org.quorate.agent..",
+                        "org.quorate.state..")
                         .or(resideInAnyPackage(own)))
                 .as("pure package " + name + " sees values only");
     }

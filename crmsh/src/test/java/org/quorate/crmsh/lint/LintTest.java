@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.crmsh.language.AgentKnowledge;
-import org.quorate.crmsh.language.CrmLanguage;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.IpAddress;
 
 class LintTest {

@@ -1,0 +1,81 @@
+package org.quorate.codec;
+
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.quorate.model.Secrets;
+
+/**
+ * Hides secrets in a report, or in a reply. It recognizes them by name, and also hides their values wherever
+ * else they occur.
+ */
+public final class Redaction {
+
+    /** The JSON objects whose keys are user-defined names. */
+    private static final Set<String> PAIRS = Set.of("values", "attributes", "transient", "options");
+    /** The fields that hold free text. Ids and keywords stay as they are, so the JSON stays readable. */
+    private static final Set<String> PROSE = Set.of("text", "output", "message", "why", "notes", "blocked",
+            "comments", "says", "lines", "xml", "cib", "diff", "label");
+    private static final Pattern PAIR = Pattern
+            .compile("(?<![\\w.-])(?:set +([\\w.-]+) +|([\\w.-]+)=)(\"[^\"\\n]*\"|'[^'\\n]*'|\\S+)");
+    private static final Pattern LOGIN = Pattern.compile("(://[^\\s:/@]*:)[^\\s/@]+@");
+
+    private final Predicate<String> isSecret;
+    /** Longest first, so that a secret that contains another is hidden whole. */
+    private final Set<String> values = new TreeSet<>(
+            Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+
+    /** @param isAlsoSecret which names are secret besides the usual ones */
+    public Redaction(Predicate<String> isAlsoSecret) {
+        isSecret = isAlsoSecret.or(Secrets::isSecret);
+    }
+
+    /** Remembers the secret values in a document. Call it for all documents before any is written. */
+    public void learn(Json document) {
+        var _ = of(document);
+    }
+
+    public Json of(Json document) {
+        return hidden("", document);
+    }
+
+    public String of(String text) {
+        var named = PAIR.matcher(Secrets.without(text, values)).replaceAll(pair -> {
+            var name = pair.group(1) == null ? pair.group(2) : pair.group(1);
+            var head = pair.group().substring(0, pair.start(3) - pair.start());
+            return Matcher.quoteReplacement(isSecret.test(name) ? head + Secrets.MASK : pair.group());
+        });
+        return LOGIN.matcher(Secrets.inText(named)).replaceAll("$1" + Secrets.MASK + "@");
+    }
+
+    private Json hidden(String field, Json value) {
+        if (value instanceof Json.Arr(var items)) {
+            return Json.list(items, item -> hidden(field, item));
+        }
+        if (!(value instanceof Json.Obj(var fields))) {
+            return value instanceof Json.Text(var text) && PROSE.contains(field)
+                    ? Json.text(of(text))
+                    : value;
+        }
+        var result = Json.object();
+        fields.forEach((name, inner) -> {
+            // An nvpair that is kept as XML stores its name in a sibling field.
+            var key = name.equals("value") && fields.get("name") instanceof Json.Text(var own) ? own : name;
+            result.put(name, PAIRS.contains(field) && inner instanceof Json.Text(var text)
+                    ? Json.text(value(key, text))
+                    : hidden(name, inner));
+        });
+        return result.done();
+    }
+
+    private String value(String name, String value) {
+        if (!isSecret.test(name) && !Secrets.isSealed(value)) {
+            return of(value);
+        }
+        values.add(value);
+        return Secrets.MASK;
+    }
+}

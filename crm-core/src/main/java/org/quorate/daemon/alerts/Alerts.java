@@ -1,0 +1,90 @@
+package org.quorate.daemon.alerts;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import org.quorate.api.ClusterControl;
+import org.quorate.api.StatusMaking;
+import org.quorate.executor.AlertRunner;
+import org.quorate.history.AppliedEntry;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Alert;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.status.Alarms;
+
+/** Sends the alerts of one daemon: for log entries, and for what it sees in the status. Thread-safe. */
+public final class Alerts implements AutoCloseable {
+
+    /** The least time between two looks at the status. */
+    private static final Duration REST = Duration.ofMillis(500);
+    private static final Duration IDLE = Duration.ofMinutes(10);
+
+    private final NodeName self;
+    private final String life;
+    private final AlertRunner runner;
+    private volatile boolean closing;
+
+    /** @param life names this run of the daemon */
+    public Alerts(NodeName self, String life, AlertRunner runner) {
+        this.self = self;
+        this.life = life;
+        this.runner = runner;
+    }
+
+    /**
+     * Counts only after this daemon has joined. An earlier daemon sent the alerts of the replayed entries.
+     */
+    public void applied(AppliedEntry entry) {
+        var status = entry.after().nodes().get(self);
+        if (status != null && status.life().equals(life) && entry.isAccepted()) {
+            if (entry.command() instanceof Command.EditConfiguration) {
+                runner.keepOnly(Alert.of(entry.after().configuration()));
+            }
+            for (var alert : Alert.of(entry.before().configuration())) {
+                new AlertEvents(self, entry.before(), entry.after()).of(entry.command()).filter(alert::wants)
+                        .forEach(event -> runner.tell(alert, event, entry.command().at()));
+            }
+        }
+    }
+
+    /** The survivor of a pair fences without the log. */
+    public void fencingFailed(ClusterState state, String peer) {
+        tell(state, Map.of("kind", "fencing", "node", peer, "task", "off", "rc", "1", "desc",
+                "fence " + peer + " from " + self + ": failed"));
+    }
+
+    private void tell(ClusterState state, Map<String, String> event) {
+        Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event))
+                .forEach(alert -> runner.tell(alert, event, Instant.now()));
+    }
+
+    /**
+     * Follows the status while alerts are configured. It wakes only for a change, or while a trouble is new.
+     */
+    public void watch(ClusterControl control, Thread.UncaughtExceptionHandler crash) {
+        Thread.ofVirtual().name("alarms").uncaughtExceptionHandler(crash).start(() -> {
+            var alarms = Alarms.NONE;
+            while (!closing) {
+                long revision = control.view().revision();
+                if (Alert.of(control.state().configuration()).isEmpty()) {
+                    alarms = Alarms.NONE;
+                } else {
+                    var step = alarms.step(StatusMaking.of(control, Instant.now()));
+                    alarms = step.alarms();
+                    step.events().forEach(event -> tell(control.state(), event));
+                }
+                if (!alarms.isWaiting()) {
+                    control.changed(revision, IDLE).toCompletableFuture().join();
+                }
+                LockSupport.parkNanos(REST.toNanos());
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        closing = true;
+    }
+}

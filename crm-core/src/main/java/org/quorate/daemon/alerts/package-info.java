@@ -1,0 +1,9 @@
+/**
+ * Hands events to the alert agents (docs/monitoring.md).
+ *
+ * <p>Kind: edge.
+ */
+@NullMarked
+package org.quorate.daemon.alerts;
+
+import org.jspecify.annotations.NullMarked;

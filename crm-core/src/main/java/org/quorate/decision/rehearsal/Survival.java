@@ -1,0 +1,178 @@
+package org.quorate.decision.rehearsal;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.decision.Explain;
+import org.quorate.decision.Explanation;
+import org.quorate.decision.Scheduler;
+import org.quorate.decision.fencing.Shots;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.policy.play.WhatIf;
+import org.quorate.state.Claims;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.Voter;
+import org.quorate.state.Work;
+
+/**
+ * Rehearses losses on the cluster as it is. Losses with the same consequences are played once. Not
+ * thread-safe.
+ */
+public final class Survival {
+
+    private final ClusterState state;
+    private final Instant now;
+    private final List<Voter> atSetUp;
+    private final Function<Work, Optional<Duration>> recorded;
+    private final Map<Damage, List<Fate>> played = new HashMap<>();
+
+    /** What some losses come to. Nodes that reach no majority are as good as lost. */
+    private record Damage(SortedSet<NodeName> lost, Set<ResourceId> devices, boolean isSplit) {}
+
+    /** @param recorded how long an action took when it last succeeded */
+    public Survival(ClusterState state, Instant now, List<Voter> atSetUp,
+            Function<Work, Optional<Duration>> recorded) {
+        this.state = state;
+        this.now = now;
+        this.atSetUp = atSetUp;
+        this.recorded = recorded;
+    }
+
+    private List<NodeName> members() {
+        return state.nodes().entrySet().stream().filter(node -> node.getValue().isMember())
+                .map(Map.Entry::getKey).toList();
+    }
+
+    /** All that is left to lose: nodes, then links, then fence devices. */
+    public List<Loss> losses() {
+        var members = members();
+        var all = new ArrayList<Loss>(members.stream().map(Loss.Node::new).toList());
+        members.forEach(one -> members.stream().filter(other -> one.compareTo(other) < 0)
+                .forEach(other -> all.add(new Loss.Link(one, other))));
+        state.configuration().primitives().stream().filter(Resource.Primitive::isFenceDevice)
+                .forEach(device -> all.add(new Loss.Device(device.id())));
+        return all;
+    }
+
+    /** Any two, except a link together with one of its ends. */
+    public List<List<Loss>> pairs() {
+        var all = losses();
+        var pairs = new ArrayList<List<Loss>>();
+        for (int first = 0; first < all.size(); first++) {
+            for (var second : all.subList(first + 1, all.size())) {
+                if (!(all.get(first) instanceof Loss.Node(var node)
+                        && second instanceof Loss.Link(var one, var other)
+                        && (node.equals(one) || node.equals(other)))) {
+                    pairs.add(List.of(all.get(first), second));
+                }
+            }
+        }
+        return pairs;
+    }
+
+    public List<Fate> after(List<Loss> losses) {
+        return played.computeIfAbsent(damage(losses), this::play);
+    }
+
+    private Damage damage(List<Loss> losses) {
+        var alive = members().stream().filter(node -> !losses.contains(new Loss.Node(node))).toList();
+        int voters = state.voters().or(atSetUp, now).names().size();
+        var heard = alive.stream().filter(node -> alive.stream()
+                .filter(other -> losses.stream()
+                        .noneMatch(loss -> loss instanceof Loss.Link link && link.joins(node, other)))
+                .count() > voters / 2).toList();
+        boolean isSplit = heard.isEmpty() && alive.size() > voters / 2;
+        var left = !heard.isEmpty()
+                ? heard
+                : isSplit && Pairs.isPair(state) ? List.of(firstToShoot(alive)) : alive;
+        var lost = new TreeSet<>(members());
+        lost.removeAll(left);
+        return new Damage(lost,
+                losses.stream()
+                        .flatMap(loss -> loss instanceof Loss.Device(var id) && !lost.isEmpty()
+                                ? Stream.of(id)
+                                : Stream.empty())
+                        .collect(Collectors.toSet()),
+                isSplit && left.size() > 1);
+    }
+
+    private NodeName firstToShoot(List<NodeName> pair) {
+        return Shots.silenceNeeded(state, pair.getFirst(), pair.getLast(), now)
+                .compareTo(Shots.silenceNeeded(state, pair.getLast(), pair.getFirst(), now)) <= 0
+                        ? pair.getFirst()
+                        : pair.getLast();
+    }
+
+    private List<Fate> play(Damage damage) {
+        var rehearsal = new Rehearsal(state, now, List.of());
+        damage.devices().forEach(rehearsal::breakDevice);
+        var suppositions = new Suppositions(rehearsal, atSetUp);
+        var changes = new ArrayList<WhatIf>(
+                damage.lost().stream().map(node -> new WhatIf.NodeLost(node.value())).toList());
+        if (damage.isSplit()) {
+            changes.add(new WhatIf.Quorum(WhatIf.Quorum.State.LOST));
+        }
+        suppositions.play(changes);
+        var timeline = new Timeline(state, recorded).of(rehearsal,
+                Owners.timings(state.configuration()).failureDetection(),
+                work -> takeoverWait(work, damage.lost()));
+        return Fate.of(state, rehearsal, timeline,
+                service -> !suppositions.lacksQuorum()
+                        ? why(rehearsal, service)
+                        : Pairs.isPair(state) && damage.lost().size() == 1
+                                ? "the other node cannot be fenced"
+                                : "no "
+                                        + "quorum");
+    }
+
+    private Duration takeoverWait(Work work, Set<NodeName> lost) {
+        return work instanceof Work.Run run && Claims.isMadeBy(state, run)
+                ? state.resource(run.resource()).owners().stream()
+                        .filter(owner -> lost.contains(owner.node()) && !owner.requiresFencing())
+                        .map(PossibleOwner::takeoverWait).reduce(Duration.ZERO, Timeline::later)
+                : Duration.ZERO;
+    }
+
+    static String why(Rehearsal rehearsal, ResourceId service) {
+        var members = rehearsal.state().configuration().primitivesOf(service);
+        return Scheduler.schedule(rehearsal.state(), rehearsal.now()).blocked().stream()
+                .filter(blocked -> members.contains(blocked.resource()))
+                .flatMap(blocked -> blocked.reasons().stream()).findFirst().map(Explain::text)
+                .or(() -> Explain.why(rehearsal.state(), rehearsal.now(), service).map(Explanation::headline))
+                .orElse("no node may run it");
+    }
+
+    /** Plays a command that the cluster hears of at once. */
+    List<Fate> afterCommand(Command command, Duration noticed) {
+        var rehearsal = new Rehearsal(state, now, List.of());
+        rehearsal.apply(command);
+        new Suppositions(rehearsal, atSetUp).play(List.of());
+        return Fate.of(state, rehearsal,
+                new Timeline(state, recorded).of(rehearsal, noticed, _ -> Duration.ZERO),
+                service -> why(rehearsal, service));
+    }
+
+    ClusterState state() {
+        return state;
+    }
+
+    Instant now() {
+        return now;
+    }
+}

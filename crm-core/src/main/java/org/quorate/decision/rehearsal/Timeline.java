@@ -1,0 +1,84 @@
+package org.quorate.decision.rehearsal;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
+import org.quorate.state.ClusterState;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Work;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+
+/** Times the actions of a rehearsal by how long each took when it last ran. */
+final class Timeline {
+
+    /** What it takes to pass an action's turn on: a result in the log, and a new process. */
+    private static final Duration STEP = Duration.ofMillis(10);
+
+    private final ClusterState before;
+    private final Function<Work, Optional<Duration>> recorded;
+    private final List<Timed> timed = new ArrayList<>();
+
+    /** @param isKnown whether it has ever been timed */
+    record Timed(Work work, Duration begins, Duration ends, boolean isKnown) {}
+
+    /** @param recorded the last duration of an operation that the state does not keep, such as a stop */
+    Timeline(ClusterState before, Function<Work, Optional<Duration>> recorded) {
+        this.before = before;
+        this.recorded = recorded;
+    }
+
+    /**
+     * The fencings and the operations that change something, in order.
+     *
+     * @param noticed when the cluster begins to act
+     * @param earliest when an action may begin
+     */
+    List<Timed> of(Rehearsal rehearsal, Duration noticed, Function<Work, Duration> earliest) {
+        var elapsed = Duration.ZERO;
+        var transitions = rehearsal.transitions();
+        for (int i = 0; i < transitions.size(); i++) {
+            elapsed = time(transitions.get(i), later(elapsed, noticed.plus(rehearsal.waitBefore(i))),
+                    earliest);
+        }
+        return List.copyOf(timed);
+    }
+
+    private Duration time(List<Action> transition, Duration start, Function<Work, Duration> earliest) {
+        var ends = new HashMap<ActionId, Duration>();
+        for (var action : transition) {
+            var work = action.work();
+            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
+                    .reduce(later(start, earliest.apply(work)), Timeline::later);
+            var end = begins;
+            if (work instanceof Work.Fence
+                    || (work instanceof Run run && run.task() != Task.MONITOR && run.task() != Task.NOTIFY)) {
+                var took = lastTime(work);
+                end = begins.plus(took.orElse(Duration.ZERO));
+                timed.add(new Timed(work, begins, end, took.isPresent()));
+                end = end.plus(STEP);
+            }
+            ends.put(action.id(), end);
+        }
+        return ends.values().stream().reduce(start, Timeline::later);
+    }
+
+    static Duration later(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+
+    private Optional<Duration> lastTime(Work work) {
+        return work instanceof Run run
+                ? before.resource(run.resource()).nodes().values().stream()
+                        .flatMap(known -> Stream.ofNullable(known.operations().get(run.key())))
+                        .map(OpRecord::took)
+                        .max(Duration::compareTo).or(() -> recorded.apply(run))
+                : recorded.apply(work);
+    }
+}

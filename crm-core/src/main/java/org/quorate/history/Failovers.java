@@ -1,0 +1,52 @@
+package org.quorate.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Optional;
+
+/** Counts the incidents that ended with a service on another node, as their events come. Not thread-safe. */
+public final class Failovers {
+
+    private Tally closed = Tally.NONE;
+    private final Incidents incidents = new Incidents(incident -> closed = closed.with(incident));
+
+    /** A failover, and how long clients had no service. */
+    public record Failover(long number, Instant at, String cause, Duration outage) {}
+
+    /** The number and the summed outage of some failovers, and the newest. */
+    public record Tally(long count, Duration outage, Optional<Failover> last) {
+
+        static final Tally NONE = new Tally(0, Duration.ZERO, Optional.empty());
+
+        Tally with(Incident incident) {
+            var cause = incident.cause();
+            if (incident.outages().stream().noneMatch(
+                    one -> one.end() == Incident.End.RECOVERED && !one.node().equals(cause.node()))) {
+                return this;
+            }
+            var failover = new Failover(incident.number(), cause.at(),
+                    cause.kind() == HistoryEvent.Kind.NODE_LOST
+                            ? cause.node() + " was "
+                                    + "lost"
+                            : cause.resource() + " failed on " + cause.node(),
+                    incident.outage());
+            return new Tally(count + 1, outage.plus(failover.outage()),
+                    last.filter(other -> other.number() > failover.number()).or(() -> Optional.of(failover)));
+        }
+    }
+
+    public void take(HistoryEvent event) {
+        incidents.take(event);
+    }
+
+    public Tally tally() {
+        var unfinished = new ArrayList<Incident>();
+        incidents.readUnfinished(unfinished::add);
+        var all = closed;
+        for (var incident : unfinished) {
+            all = all.with(incident);
+        }
+        return all;
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The status as metrics for Prometheus (docs/monitoring.md).
+ *
+ * <p>Kind: pure.
+ */
+@NullMarked
+package org.quorate.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+// Makes elements. Text only ever becomes a text node, so nothing that a user or an agent wrote is markup.
+/** @typedef {import('./types').Child} Child */
+
+/**
+ * @template {Element} T
+ * @param {T} element
+ * @param {Record<string, string | number>} attributes
+ * @param {Child[]} children
+ */
+function filled(element, attributes, children) {
+  Object.entries(attributes).forEach(([name, value]) => element.setAttribute(name, String(value)));
+  children.forEach(child => child && element.append(child));
+  return element;
+}
+
+/**
+ * @param {string} kind a tag and its classes, as in `p.quiet`
+ * @param {...Child} children
+ */
+export function html(kind, ...children) {
+  const [tag, ...classes] = kind.split('.');
+  return filled(document.createElement(tag), classes.length ? { class: classes.join(' ') } : {}, children);
+}
+
+/**
+ * @param {string} tag
+ * @param {Record<string, string | number>} attributes
+ * @param {...Child} children
+ */
+export function svg(tag, attributes, ...children) {
+  return filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
+}
+
+/**
+ * @param {string} kind as for {@link html}
+ * @param {string} key names the button, so that it keeps the focus when its view is drawn again
+ * @param {() => void} action
+ * @param {...Child} children
+ */
+export function button(kind, key, action, ...children) {
+  const made = html(kind, ...children);
+  made.dataset.key = key;
+  made.addEventListener('click', action);
+  return made;
+}
+
+/** @param {string} id */
+export function byId(id) {
+  return /** @type {HTMLElement} */ (document.getElementById(id));
+}
+
+/**
+ * Replaces the content unless it is the same, and keeps the keyboard's place.
+ * @param {HTMLElement} place
+ * @param {Element} content
+ */
+export function show(place, content) {
+  if (!content.isEqualNode(place.firstElementChild)) {
+    const key = document.activeElement instanceof HTMLElement && document.activeElement.dataset.key;
+    place.replaceChildren(content);
+    const keyed = /** @type {NodeListOf<HTMLElement>} */ (place.querySelectorAll('[data-key]'));
+    keyed.forEach(each => each.dataset.key === key && each.focus());
+  }
+}
+
+/** @param {string} duration as the API writes it, such as `412ms` or `2min` */
+export function millis(duration) {
+  /** @type {Record<string, number>} */
+  const units = { ms: 1, s: 1000, min: 60000, h: 3600000 };
+  return parseFloat(duration) * (units[duration.replace(/[\d.]/g, '')] || 0);
+}
+
+/** @param {number} ms */
+export function seconds(ms) {
+  return `${(ms / 1000).toFixed(ms < 1000 ? 2 : ms < 20000 ? 1 : 0)} s`;
+}
+
+/** @param {string} time */
+export function when(time) {
+  return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+}

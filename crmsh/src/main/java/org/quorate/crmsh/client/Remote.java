@@ -1,0 +1,27 @@
+package org.quorate.crmsh.client;
+
+import org.quorate.membership.HostPort;
+
+/** The TLS port of a daemon, and the token for it. */
+public record Remote(HostPort address, String token) {
+
+    private static final int USUAL_PORT = 7484;
+
+    /** Throws IllegalArgumentException with a message for the user. */
+    public static Remote of(String host, String token) {
+        if (!token.strip().matches("qt_[0-9a-f]{32}\\.[0-9a-f]{32}")) {
+            throw new IllegalArgumentException("--host needs a token in "
+                    + "QUORATE_TOKEN" + (token.isBlank() ? "" : ", and that is none")
+                    + "; make one on a node: crm access grant NAME read");
+        }
+        return new Remote(host.matches("(\\[.*]|[^:]*):\\d+")
+                ? HostPort.parse(host)
+                : new HostPort(host.replaceAll("[\\[\\]]", ""), USUAL_PORT), token.strip());
+    }
+
+    /** The token stays out of messages. */
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+}

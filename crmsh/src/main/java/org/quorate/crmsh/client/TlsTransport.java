@@ -1,0 +1,105 @@
+package org.quorate.crmsh.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+import org.quorate.api.Tokens;
+
+/**
+ * A connection to a daemon's TLS port. The token is sent only to a server that has a certificate of its CA.
+ */
+final class TlsTransport implements Transport {
+
+    private static final int CONNECT_MS = 10_000;
+    /** How often a read looks whether the user has interrupted. */
+    private static final int LOOK_MS = 200;
+
+    private final SSLSocket socket;
+
+    private record Pinned(String token) implements X509TrustManager {
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            if (chain.length != 2 || !token.endsWith("." + Tokens.pin(chain[1].getEncoded()))) {
+                throw new CertificateException("it is not a data node of the cluster that made this token, "
+                        + "or all tokens were revoked since");
+            }
+            try {
+                chain[0].verify(chain[1].getPublicKey());
+            } catch (GeneralSecurityException e) {
+                throw new CertificateException("its certificate is forged", e);
+            }
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+            throw new CertificateException("the shell accepts no calls");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
+        }
+    }
+
+    TlsTransport(Remote remote) throws IOException {
+        try {
+            var context = SSLContext.getInstance("TLSv1.3");
+            context.init(null, new TrustManager[]{new Pinned(remote.token())}, null);
+            socket = (SSLSocket) context.getSocketFactory().createSocket();
+        } catch (GeneralSecurityException e) {
+            throw new IOException("this Java has no TLS", e);
+        }
+        try {
+            socket.connect(new InetSocketAddress(remote.address().host(), remote.address().port()),
+                    CONNECT_MS);
+            socket.setSoTimeout(CONNECT_MS);
+            socket.setTcpNoDelay(true);
+            socket.startHandshake();
+        } catch (IOException e) {
+            socket.close();
+            throw e instanceof UnknownHostException
+                    ? new IOException("the name does not resolve", e)
+                    : e.getCause() instanceof CertificateException cause
+                            ? new IOException(cause.getMessage(), e)
+                            : e;
+        }
+    }
+
+    @Override
+    public boolean read(ByteBuffer into, long deadline) throws IOException {
+        while (true) {
+            socket.setSoTimeout((int) Math.min(LOOK_MS, Transport.left(deadline)));
+            try {
+                var bytes = new byte[into.remaining()];
+                int read = socket.getInputStream().read(bytes);
+                into.put(bytes, 0, Math.max(0, read));
+                return read > 0;
+            } catch (SocketTimeoutException e) {
+                // The deadline is checked again.
+            }
+        }
+    }
+
+    /** The kernel's limit on retransmissions ends a write to a dead host. */
+    @Override
+    public void write(ByteBuffer bytes, long deadline) throws IOException {
+        var copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        socket.getOutputStream().write(copy);
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

@@ -1,0 +1,160 @@
+package org.quorate.crmsh.commands.rehearsal;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.Arguments;
+import org.quorate.crmsh.commands.CommandOptions;
+import org.quorate.crmsh.commands.Refusal;
+import org.quorate.crmsh.commands.Session;
+import org.quorate.crmsh.commands.ShellOptions;
+import org.quorate.crmsh.history.Seconds;
+import org.quorate.model.EnumWords;
+import org.quorate.state.Mishap;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+
+/**
+ * {@code crm drill}: has the cluster rehearse a failure, and measures what a client sees. The daemons undo
+ * the drill, so this only watches.
+ */
+public record DrillCommand(Session session) {
+
+    public static final String USAGE = "service <rsc>|daemon <node>|silence <node>|fence <node> [--check "
+            + "<url>|<command>] [--yes]";
+
+    private static final Duration FIRST_ANSWERS = Duration.ofSeconds(10);
+    private static final int ENOUGH_ANSWERS = 10;
+    /** How long the cluster may take to notice, besides the forecast. */
+    private static final Duration NOTICE = Duration.ofSeconds(20);
+    private static final Duration RECOVERY = Duration.ofMinutes(5);
+    private static final Duration LOOK = Duration.ofMillis(250);
+    private static final Duration ANSWER = Duration.ofSeconds(2);
+
+    public void run(Arguments arguments) {
+        var options = new CommandOptions(arguments, "--check=", "--yes -y");
+        var mishap = options.words().stream().findFirst().flatMap(word -> EnumWords.parse(Mishap.class, word))
+                .filter(_ -> options.words().size() == 2)
+                .orElseThrow(() -> Refusal.usage("usage: crm drill " + USAGE));
+        var before = session.clusterStatus();
+        var request = Json.object().put("mishap", EnumWords.word(mishap)).put("target",
+                options.words().getLast());
+        var plan = session.api().ask("/v1/drill", request);
+        if (!arguments.wantsJson()) {
+            tell(plan);
+        }
+        if (!options.has("--check")) {
+            if (arguments.wantsJson()) {
+                session.say(plan.value());
+            } else {
+                session.say("Nothing was done. To do it, say how a client asks the service: --check "
+                        + "http://ADDRESS/, tcp://ADDRESS:PORT, or a command");
+            }
+            return;
+        }
+        try (var check = ClientCheck.start(options.value("--check").orElseThrow())) {
+            if (!await(() -> check.answersSince(Long.MIN_VALUE) >= ENOUGH_ANSWERS, FIRST_ANSWERS)) {
+                throw Refusal.because("the check gets no answer even now; nothing was done");
+            }
+            confirm(options);
+            long begun = System.nanoTime();
+            session.api().post("/v1/drill", request.put("index", plan.whole("index")));
+            var trouble = watch(before, plan, mishap, check);
+            report(new DrillReport(longest(plan, "outage"), check.answers(begun), System.nanoTime()),
+                    arguments, trouble);
+        }
+    }
+
+    private void tell(JsonAt plan) {
+        session.say("Drill: " + plan.text("does") + ".");
+        if (plan.flag("fenced", false)) {
+            session.say("  " + plan.text("node") + " is really reset or turned off, and returns only if it "
+                    + "starts Quorate at boot.");
+        }
+        var hit = plan.field("services").items().stream().filter(fate -> fate.has("after")).toList();
+        hit.forEach(fate -> session.say("  " + fate.text("service") + " would serve "
+                + "on " + String.join(", ", fate.list("nodes", JsonAt::text))
+                + "; clients would get no answer for "
+                + "about " + Seconds.text(fate.field("outage").duration())
+                + (fate.flag("fencingUnknown", false) ? " and the fencing" : "")));
+        if (hit.isEmpty()) {
+            session.say("  No service would be interrupted.");
+        }
+    }
+
+    /** A script must say yes itself. */
+    private void confirm(CommandOptions options) {
+        boolean isAsked = session.screen().traits().hasKeyboard()
+                || session.options().has(ShellOptions.Flag.FORCE);
+        if (!options.has("--yes") && !(isAsked && session.confirms("Do this to the live cluster?"))) {
+            throw Refusal.because("nothing was done" + (isAsked
+                    ? ""
+                    : "; without a keyboard, confirm with "
+                            + "--yes"));
+        }
+    }
+
+    private static Duration longest(JsonAt plan, String field) {
+        return plan.field("services").items().stream().flatMap(fate -> fate.maybe(field).stream())
+                .map(JsonAt::duration).max(Duration::compareTo).orElse(Duration.ZERO);
+    }
+
+    /** Waits until the drill is over. Returns what went wrong; empty if nothing did. */
+    private String watch(ClusterStatus before, JsonAt plan, Mishap mishap, ClientCheck check) {
+        var node = plan.text("node");
+        Predicate<ClusterStatus> hasNoticed = now -> mishap == Mishap.SERVICE
+                ? now.transition().id() != before.transition().id()
+                : now.node(node).filter(NodeLine::isUp).flatMap(NodeLine::life)
+                        .map(NodeLine.Life::incarnation)
+                        .filter(number -> number == before.node(node).flatMap(NodeLine::life).orElseThrow()
+                                .incarnation())
+                        .isEmpty();
+        if (!await(() -> session.status(ANSWER).filter(hasNoticed).isPresent(),
+                NOTICE.plus(longest(plan, "after")))) {
+            return "the cluster has noticed nothing" + (mishap == Mishap.SERVICE
+                    ? "; the resource may have "
+                            + "no process"
+                    : "; see crm status");
+        }
+        if (!await(() -> session.status(ANSWER).filter(now -> now.transition().isSettled()
+                && (plan.flag("fenced", false) || now.node(node).filter(NodeLine::isUp).isPresent()))
+                .isPresent(), RECOVERY)) {
+            return "the cluster has not recovered within " + RECOVERY.toMinutes() + " minutes; see crm "
+                    + "status";
+        }
+        long settled = System.nanoTime();
+        return await(() -> check.answersSince(settled) >= ENOUGH_ANSWERS, NOTICE)
+                ? ""
+                : "the cluster has "
+                        + "settled, but the check gets no answer; see crm status";
+    }
+
+    private static boolean await(BooleanSupplier condition, Duration limit) {
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                return false;
+            }
+            try {
+                Thread.sleep(LOOK);
+            } catch (InterruptedException e) {
+                throw Refusal.because("stopped watching; a drill that has begun ends by itself");
+            }
+        }
+        return true;
+    }
+
+    private void report(DrillReport report, Arguments arguments, String trouble) {
+        if (arguments.wantsJson()) {
+            session.say(report.json().put("recovered", trouble.isEmpty()).done());
+        } else {
+            report.lines(session.screen().traits().isUnicode() ? "\u2588" : "#").forEach(session::say);
+            session.say("\nWhat happened: crm history incident");
+        }
+        if (!trouble.isEmpty()) {
+            throw Refusal.because(trouble);
+        }
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * {@code crm survive} and {@code crm drill} (docs/rehearsing.md).
+ *
+ * <p>Kind: edge.
+ */
+@NullMarked
+package org.quorate.crmsh.commands.rehearsal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,204 @@
+package org.quorate.crmsh.commands.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.Paint;
+import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.crmsh.commands.Screen;
+import org.quorate.crmsh.history.Seconds;
+import org.quorate.model.EnumWords;
+import org.quorate.state.NodeStatus.Presence;
+import org.quorate.status.Assessment;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.NodeLine;
+import org.quorate.status.TransitionStatus;
+
+/** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
+public final class StatusView {
+
+    private final Paint paint;
+    private final StatusPage page;
+
+    public StatusView(Screen.Traits traits) {
+        this.paint = new Paint(traits.hasColours());
+        this.page = new StatusPage(traits, paint);
+    }
+
+    public String render(ClusterStatus status) {
+        return render(status, Set.of(), JsonAt.root(Json.nothing()));
+    }
+
+    /** Renders the page.
+     *
+     * @param forms the words after {@code status}
+     * @param outlook the reply to {@code /v1/outlook}; empty for the past, and from an older daemon
+     */
+    public String render(ClusterStatus status, Set<String> forms, JsonAt outlook) {
+        page.asOf(status.source().at());
+        if (!forms.contains("noheaders")) {
+            head(status);
+            verdict(status, outlook);
+        }
+        nodes(status);
+        if (forms.contains("bynode") || forms.contains("brief")) {
+            new StatusSections(status, paint).resources(forms).forEach(page::add);
+        } else {
+            new StatusResources(page, paint).render(status.resources());
+        }
+        new StatusFailures(page, paint).render(status.resources());
+        pending(status.transition().pending());
+        notes(status);
+        return page.text();
+    }
+
+    /** What a tired person needs first. */
+    private void verdict(ClusterStatus status, JsonAt outlook) {
+        var assessment = Assessment.of(status);
+        var oneMore = outlook.text("oneMoreLoss", "");
+        if (assessment.level() == Assessment.Level.OK) {
+            page.wrapped("", ("Healthy. " + oneMore).strip(), oneMore.startsWith("The "
+                    + "loss") ? Tone.WARNING : Tone.GOOD);
+        } else if (status.quorum().isQuorate()) {
+            var tone = assessment.level() == Assessment.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
+            page.wrapped(assessment.level() + ": ", assessment.summary() + ". " + oneMore, tone);
+        }
+        outlook.maybe("lastFailover").ifPresent(last -> page.wrapped("Last "
+                + "failover: ",
+                page.ago(last.field("at").instant()) + " ago, " + last.text("cause") + "; "
+                        + Seconds.text(last.field("outage").duration())
+                        + " without service. See: crm history "
+                        + "incident " + last.whole("incident"),
+                Tone.QUIET));
+    }
+
+    private void head(ClusterStatus status) {
+        if (!status.quorum().isQuorate()) {
+            headWithoutQuorum(status);
+            return;
+        }
+        var dc = status.quorum().dc();
+        var members = status.nodes().stream().filter(NodeLine::isMember).count();
+        var all = status.nodes().size();
+        var head = paint.as(Tone.STRONG, status.source().cluster()) + "  "
+                + paint.as(Tone.GOOD, "quorate") + page.dot()
+                + members + " of " + all + " nodes" + page.dot()
+                + dc.map(node -> "DC " + node).orElse(paint.as(Tone.WARNING, "no DC")) + page.dot()
+                + activity(status.transition());
+        headline(head, status);
+    }
+
+    /** Without quorum, only the last agreed state of the other nodes is known. */
+    private void headWithoutQuorum(ClusterStatus status) {
+        var nodes = status.nodes();
+        var silent = nodes.stream().filter(node -> node.sight() == NodeLine.Sight.SILENT).count();
+        headline(paint.as(Tone.STRONG, status.source().cluster()) + "  "
+                + paint.as(Tone.BAD, "NO QUORUM") + page.dot() + (nodes.size() - silent) + " of "
+                + nodes.size()
+                + " nodes heard", status);
+        var since = status.quorum().lastKnown()
+                .map(at -> ", " + page.ago(at) + " ago").orElse("");
+        page.wrapped(page.mark('!') + " ",
+                "Nothing can be decided or changed. Other nodes are shown as last known" + since + ".",
+                Tone.BAD);
+    }
+
+    private void headline(String head, ClusterStatus status) {
+        var seenBy = "  (seen by " + status.source().node() + ")";
+        boolean hasRoom = Paint.columns(head) + seenBy.length() <= page.width();
+        page.add(hasRoom ? head + paint.as(Tone.QUIET, seenBy) : head);
+        if (status.remarks().isInMaintenance()) {
+            page.add(paint.as(Tone.WARNING,
+                    "The whole cluster is in maintenance: nothing is started, stopped or monitored."));
+        }
+        status.remarks().unsafe()
+                .forEach(text -> page.wrapped(page.mark('!') + " UNSAFE: ", text, Tone.BAD));
+    }
+
+    private String activity(TransitionStatus transition) {
+        if (transition.isSettled()) {
+            return paint.as(Tone.GOOD, "settled");
+        }
+        return paint.as(Tone.WARNING, transition.isComplete()
+                ? "waiting"
+                : "working (" + transition.done() + " of "
+                        + (transition.total() + transition.toCome())
+                        + " actions done)");
+    }
+
+    private void nodes(ClusterStatus status) {
+        var nodes = status.nodes();
+        page.add("");
+        int column = StatusPage.column(nodes.stream().map(NodeLine::name).toList());
+        for (var node : nodes) {
+            var words = new ArrayList<String>();
+            if (node.isStandby()) {
+                words.add("standby");
+            }
+            if (node.isInMaintenance()) {
+                words.add("maintenance");
+            }
+            var tone = words.isEmpty() ? Tone.GOOD : Tone.WARNING;
+            if (!node.is(Presence.MEMBER)) {
+                words.addFirst(node.presence());
+                tone = node.isMember() || node.is(Presence.LEFT) ? Tone.WARNING : Tone.BAD;
+            } else if (words.isEmpty()) {
+                words.add("online");
+            }
+            var state = String.join(", ", words);
+            var details = new ArrayList<String>();
+            if (node.isLastKnown()) {
+                details.add("last known as " + state);
+                state = node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard";
+                tone = node.sight() == NodeLine.Sight.SILENT ? Tone.BAD : Tone.WARNING;
+            }
+            if (node.isArbiter()) {
+                details.add("arbiter");
+            }
+            if (status.hasMixedVersions() && node.isMember()) {
+                details.add("version " + status.versions().get(node.name()));
+            }
+            node.life().flatMap(NodeLine.Life::since)
+                    .ifPresent(since -> details.add("for " + page.ago(since)));
+            node.attributes().forEach((name, value) -> {
+                if (!name.equals("standby") && !name.equals("maintenance")) {
+                    details.add(name + "=" + value);
+                }
+            });
+            var head = "  " + paint.as(tone, page.mark(node.isUp() ? 'o' : '-')) + " "
+                    + StatusPage.padded(node.name(), column) + "  "
+                    + paint.as(tone, StatusPage.padded(state, 12));
+            var rest = String.join(", ", details);
+            page.add(head + "  " + paint.as(Tone.QUIET, page.cut(rest, page.width() - column - 20)));
+        }
+    }
+
+    private void pending(List<TransitionStatus.Pending> pending) {
+        if (pending.isEmpty()) {
+            return;
+        }
+        page.add("");
+        page.add(paint.as(Tone.STRONG, "Under way"));
+        for (var action : pending) {
+            var subject = action.resource() + action.target();
+            var what = action.does() + (subject.isEmpty() ? "" : " " + subject) + " on " + action.node()
+                    + (action.isRunning() ? " now" : "");
+            page.wrapped("  " + page.mark('>') + " ",
+                    what + (action.why().isEmpty() ? "" : ": " + action.why()),
+                    Tone.WARNING);
+        }
+    }
+
+    private void notes(ClusterStatus status) {
+        if (!status.fencings().isEmpty()) {
+            page.add("");
+            var last = status.fencings().getLast();
+            page.wrapped("  ", "Fencing of " + last.target() + " " + EnumWords.word(last.ending()) + " ("
+                    + last.how() + ", " + page.ago(last.at()) + " ago)", Tone.QUIET);
+        }
+        status.remarks().notes()
+                .forEach(note -> page.wrapped("  " + page.mark('!') + " ", note, Tone.WARNING));
+    }
+}

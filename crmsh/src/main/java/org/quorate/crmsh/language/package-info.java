@@ -1,9 +1,0 @@
-/**
- * Parses the crm configure language into CIB edits, and prints configurations in it.
- *
- * <p>Kind: pure.
- */
-@NullMarked
-package org.quorate.crmsh.language;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,29 @@
+package org.quorate.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lints the scripts of the page, and checks their types. */
+class PageLintTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
+            "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
+                    + "\"$0\"/main.js"})
+    void findsNothing(String command) throws IOException, InterruptedException {
+        var builder = new ProcessBuilder("sh", "-c", command,
+                "crm-core/src/main/resources/org/quorate/api/page")
+                .directory(new File("..")).redirectErrorStream(true);
+        // Only Debian's own build of Node.js looks there by itself.
+        builder.environment().put("NODE_PATH", "/usr/share/nodejs");
+        var process = builder.start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
+        assertThat(process.waitFor()).isZero();
+    }
+}

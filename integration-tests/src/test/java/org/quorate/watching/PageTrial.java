@@ -1,0 +1,205 @@
+package org.quorate.watching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.NamespaceLab;
+import org.quorate.crmsh.lab.Relay;
+
+/** Uses the page by keyboard in Debian's Chromium, through a failover. Pictures go to target/watching. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class PageTrial {
+
+    private static final String MARKUP = "<img/src=x/onerror=document.title='owned'>";
+
+    private WatchedCluster cluster;
+    private ClusterUnderTest test;
+    private Browser browser;
+    private String token = "";
+
+    @BeforeAll
+    void start(@TempDir Path profile) throws IOException {
+        cluster = WatchedCluster.start();
+        test = cluster.test();
+        cluster.crm("configure primitive disk ocf:pacemaker:Stateful op monitor interval=10s op monitor "
+                + "interval=9s role=Promoted");
+        cluster.crm("configure clone disks disk meta promotable=true");
+        cluster.crm("configure primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3");
+        cluster.crm("configure order disk-first Optional: disks:promote service:start");
+        token = cluster.grant("alice", "operate");
+        browser = new Browser(profile);
+    }
+
+    @AfterAll
+    void end() throws IOException {
+        browser.close();
+        cluster.close();
+    }
+
+    @BeforeEach
+    void mend() throws IOException {
+        test.mend();
+        browser.look(1200, 640, "light");
+    }
+
+    @AfterEach
+    void noScriptHasFailed() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    private void await(String selector, String text) {
+        test.await(selector + " shows " + text, ClusterUnderTest.RECOVERY,
+                () -> browser.text(selector).contains(text));
+    }
+
+    private Relay logIn(LabNode node, String with) throws IOException {
+        var relay = ((NamespaceLab) test.lab()).relay(node.address(), WatchedCluster.API);
+        browser.open("https://" + relay.address() + "/");
+        test.await("the login has the "
+                + "focus", ClusterUnderTest.RECOVERY,
+                () -> browser.evaluate("document.activeElement.id").equals("token"));
+        browser.enter(with);
+        return relay;
+    }
+
+    private void view(String name, String text) throws IOException {
+        browser.evaluate("location.hash = '" + name + "'");
+        await("#view", text);
+        browser.photograph(name);
+    }
+
+    private static String card(LabNode node) {
+        return "[data-node=" + node.name() + "]";
+    }
+
+    @Test
+    void showsAFailoverAndItsIncident() throws IOException {
+        var victim = test.active("web");
+        try (var _ = logIn(test.another(victim), token)) {
+            await(card(victim), "web");
+            await("#verdict", "survive");
+            browser.photograph("healthy");
+            victim.kill9();
+            await("#verdict", "Last failover");
+            await("#verdict", "Degraded");
+
+            assertThat(browser.text("#verdict")).contains("Degraded", victim.name() + " is offline");
+            await(card(test.active("web")), "web");
+            await("#verdict", "would stop");
+            browser.photograph("failover");
+            view("incidents", victim.name());
+            view("constraints", "disks");
+            view("survive", "no quorum");
+            browser.look(390, 800, "dark");
+            view("overview", "Links");
+            assertThat(browser.evaluate("document.documentElement.scrollWidth <= "
+                    + "innerWidth")).isEqualTo("true");
+        }
+    }
+
+    @Test
+    void movesAfterShowingThePlan() throws IOException {
+        var target = test.another(test.active("web"));
+        try (var _ = logIn(target, token)) {
+            await(card(test.active("web")), "web");
+            browser.press("resource web");
+            await("#dialog", "Move to");
+            browser.photograph("why");
+            browser.press("move " + target.name());
+            await("#dialog", "Do it");
+
+            assertThat(browser.text("#dialog")).contains("start on " + target.name(), "About ");
+            assertThat(test.active("web")).isNotEqualTo(target);
+            browser.photograph("plan");
+            browser.press("confirm");
+            await(card(target), "web");
+        }
+    }
+
+    @Test
+    void showsAChangeAsTextAndUndoesIt() throws IOException {
+        cluster.crm("-m " + MARKUP + " node standby n3");
+        long version = test.status().whole("configurationVersion");
+        try (var _ = logIn(test.node("n1"), token)) {
+            await("[data-node=n3]", "End standby");
+            view("changes", MARKUP);
+            browser.press("change " + version);
+            await("#dialog", "standby=on");
+            browser.photograph("diff");
+            browser.press("undo");
+            await("#dialog", "Do it");
+            browser.press("confirm");
+
+            test.awaitView("n3 is online", ClusterUnderTest.RECOVERY, now -> now.standby().isEmpty());
+            assertThat(browser.evaluate("document.querySelectorAll('main img').length")).isEqualTo("0");
+        }
+    }
+
+    @Test
+    void saysWhenItHasNoQuorumAndWhenItIsStale() throws IOException {
+        var node = test.node("n1");
+        try (var _ = logIn(node, token)) {
+            await("#view", "Links");
+            test.node("n2").kill9();
+            test.node("n3").kill9();
+            await("#verdict", "No quorum");
+            browser.photograph("no-quorum");
+            node.kill9();
+            await("#stale", "Not live");
+            browser.photograph("stale");
+        }
+    }
+
+    @Test
+    void aWrongTokenAndAnotherSiteGetNothing() throws IOException {
+        try (var _ = logIn(test.node("n1"), "qt_wrong")) {
+            await("#refused", "wrong");
+        }
+        try (var own = logIn(test.node("n1"), token)) {
+            await("#view", "Links");
+            long version = test.status().whole("configurationVersion");
+            browser.open("about:blank");
+            browser.evaluate("fetch('https://" + own.address() + "/v1/undo', {method: 'POST', mode: "
+                    + "'no-cors', credentials: 'include', body: '{\"version\": " + version + "}'})");
+
+            assertThat(test.status().whole("configurationVersion")).isEqualTo(version);
+        }
+    }
+
+    /** From the commit's own time to the change of the page's text, by this machine's clock. */
+    @Test
+    void timesHowSoonAChangeIsShown() throws IOException {
+        var delays = new ArrayList<Long>();
+        try (var _ = logIn(test.node("n1"), token)) {
+            await("#view", "Links");
+            for (int i = 0; i < 20; i++) {
+                var wanted = i % 2 == 0;
+                browser.evaluate("void (window.shown = new Promise(done => new MutationObserver(() => "
+                        + "document.querySelector('#view').innerText.includes('End cluster') === "
+                        + wanted + " && done(Date.now())).observe(document.body, {childList: true, subtree: "
+                        + "true})))");
+                test.crm(test.node("n2"), "configure", "property", "maintenance-mode=" + wanted);
+                var committed = test.cluster().get(test.node("n2"), "/v1/history/changes").orElseThrow()
+                        .field("changes").items().getFirst().field("at").instant();
+                delays.add(Long.parseLong(browser.evaluate("window.shown")) - committed.toEpochMilli());
+            }
+        }
+        assertThat(delays).allMatch(delay -> delay >= 0);
+        Collections.sort(delays);
+        Files.writeString(WatchedCluster.result("page.txt"), "a commit on another node is on the page "
+                + "after " + delays.get(10) + " ms (median of 20), at most " + delays.getLast() + " ms\n");
+    }
+}
