@@ -21,7 +21,7 @@ public final class EscapedServices {
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
     private final Path operations;
-    /** For each running resource whose service is a process, the last call that found it running. */
+    /** For each resource whose service is a process and may run, the last call that showed that. */
     private final Map<String, AgentCall> running = new ConcurrentHashMap<>();
     /** A tracked process of each. While it lives, no search is needed. */
     private final Map<String, Stat> witnesses = new ConcurrentHashMap<>();
@@ -52,6 +52,9 @@ public final class EscapedServices {
             if (look(resource)) {
                 listener.accept(resource);
             }
+        } else if (call.action() == AgentAction.START) {
+            // A failed start may leave the service running, so a later look must find a process.
+            running.put(resource, call);
         } else if (outcome
                 .code() == (call.action() == AgentAction.STOP ? ExitCode.OK : ExitCode.NOT_RUNNING)) {
             running.remove(resource);

@@ -1,5 +1,7 @@
 package org.quorate.node;
 
+import java.util.stream.Stream;
+import org.quorate.state.Work;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +32,8 @@ final class TermsConfirmation {
         }
         var open = TermsChanges.unconfirmed(step.cluster(), step.self());
         var holds = open.stream().flatMap(id -> step.holds().of(id).stream()).toList();
-        if (holds.stream().anyMatch(hold -> !hold.isHeldOver() && hold.stage() != Hold.Stage.RUNNING)) {
+        if (holds.stream().anyMatch(hold -> !hold.isHeldOver() && hold.stage() != Hold.Stage.RUNNING)
+                || open.stream().anyMatch(id -> isStartingUncovered(step, id))) {
             return;
         }
         var promoting = step.holds().all().entrySet().stream()
@@ -44,6 +47,23 @@ final class TermsConfirmation {
         open.addAll(promoting);
         step.hold(step.holds().examining(-index));
         step.add(new NodeEffect.Examine(index, open));
+    }
+
+    /**
+     * Somebody may restart it by hand while no deadline covers it. Its processes can be judged only once the
+     * log has the start's result.
+     */
+    private static boolean isStartingUncovered(NodeStep step, ResourceId id) {
+        var progress = step.cluster().progress();
+        var own = step.state.actions();
+        return step.holds().of(id).filter(hold -> hold.guard().hasDeadline()).isPresent()
+                && step.cluster().resource(id).owners().stream()
+                        .anyMatch(owner -> owner.is(step.self(), step.mine()) && owner.requiresFencing())
+                && progress.transition().with(id).stream()
+                        .filter(action -> action.work() instanceof Work.Run run
+                                && run.task() == Work.Task.START && !progress.hasEnded(action))
+                        .anyMatch(action -> Stream.of(own.begun(), own.succeeded(), own.failed())
+                                .anyMatch(ids -> ids.contains(action.id())));
     }
 
     /**

@@ -106,6 +106,18 @@ class EndingsTest {
     }
 
     @Test
+    void aFailedStartWithoutATrackedProcessIsUnguarded() throws IOException {
+        run(AgentAction.STOP);
+        executor.processes().kill("web");
+        assertThat(examine()).isEmpty();
+        Files.writeString(folder.resolve("quorate/anything"), "#!/bin/sh\nexit 1\n");
+
+        run(AgentAction.START);
+
+        assertThat(examine()).containsExactly(WEB);
+    }
+
+    @Test
     void aHealthyMonitorReportsItOnce() {
         run(AgentAction.MONITOR);
         executor.processes().kill("web");

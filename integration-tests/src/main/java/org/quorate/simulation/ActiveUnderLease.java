@@ -65,6 +65,10 @@ final class ActiveUnderLease implements Invariant {
         var timings = world.log().longestTimings();
         long budget = timings.takeoverWait().minus(timings.lease()).toNanos();
         var state = world.log().newest();
+        if (state.resource(resource).owners().stream()
+                .anyMatch(owner -> owner.node().equals(machine.name()) && owner.isArriving())) {
+            return Promise.FOR_EVER;
+        }
         var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
         boolean isKilled = family.stream()
                 .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))

@@ -268,6 +268,10 @@ class SeedsSimulationTest {
             // All nodes shut down during a live migration. Nobody stopped the service on the target, which
             // left and was no possible owner any more. Seed 10786 has no graces.
             "10314, 3", "10786, 3", "11137, 2+1",
+            // Maintenance ended during a start that then failed, after a restart by hand.
+            "2712526242, 3",
+            // Simulator bug: a service that had arrived had a promise, although the log asked for fencing.
+            "2712531534, 3",
             // A service was restarted because another node may have had it. It then needed fencing for good.
             "11248, 3",
             // A node was asked to leave after it had announced a restart, and did neither.
