@@ -118,8 +118,7 @@ public final class Acls {
         }
         return all.stream().anyMatch(one -> WHOLE.contains(one.xpath()))
                 ? Optional.empty()
-                : Optional.of("a part of the cluster cannot be shown alone; add a role "
-                        + "with 'read cib'");
+                : Optional.of("a part of the cluster cannot be shown alone; add a role with 'read cib'");
     }
 
     /** What grants less than it says. */
@@ -132,10 +131,10 @@ public final class Acls {
                     .forEach(child -> warnings.add(new Problem(path, "there is no role " + name(child))));
             var all = permissions(holder).toList();
             all.stream().filter(one -> !isUnderstood(one))
-                    .forEach(one -> warnings.add(new Problem(path, "'" + one.xpath() + "' is no XPath of "
-                            + "elements, and grants nothing")));
-            obstacle(all).ifPresent(why -> warnings.add(new Problem(path, "grants nothing by "
-                    + "itself: " + why)));
+                    .forEach(one -> warnings.add(new Problem(path,
+                            "'" + one.xpath() + "' is no XPath of elements, and grants nothing")));
+            obstacle(all)
+                    .ifPresent(why -> warnings.add(new Problem(path, "grants nothing by itself: " + why)));
         });
         return warnings;
     }

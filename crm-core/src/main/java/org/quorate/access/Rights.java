@@ -92,8 +92,7 @@ public final class Rights {
             var was = ConfigurationCib.cib(now);
             var is = ConfigurationCib.cib(after);
             return masks(is) > masks(was)
-                    ? Optional.of("sees passwords masked, and so cannot write an object that has "
-                            + "one")
+                    ? Optional.of("sees passwords masked, and so cannot write an object that has one")
                     : breach(was, is);
         }
 

@@ -28,8 +28,10 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
         var acls = new Acls(configuration, AgentXml::selected);
         return acls.isEmpty() || Acls.areWanted(configuration)
                 ? acls.warnings()
-                : Stream.concat(Stream.of(new Problem("acls", "have no effect until: crm configure property "
-                        + "enable-acl=true")), acls.warnings().stream()).toList();
+                : Stream.concat(
+                        Stream.of(new Problem("acls",
+                                "have no effect until: crm configure property enable-acl=true")),
+                        acls.warnings().stream()).toList();
     }
 
     Reply list(Call call) {
@@ -56,8 +58,8 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
         var right = EnumWords.parse(Right.class, body.text("right")).filter(asked -> asked != Right.NONE);
         var problems = new ArrayList<Problem>();
         if (!NAME.matcher(name).matches()) {
-            problems.add(new Problem("name", "has a letter, then up to 63 letters, digits, '.', '_' and "
-                    + "'-'"));
+            problems.add(
+                    new Problem("name", "has a letter, then up to 63 letters, digits, '.', '_' and '-'"));
         }
         if (right.isEmpty()) {
             problems.add(new Problem("right", "is read, operate or admin"));
@@ -72,8 +74,8 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
                         Audit.author(control, call.caller()), clock.instant()),
                 authority));
         if (effect instanceof CommandSubmitter.Effect.Before) {
-            throw new CallRefusal(Reply.CONFLICT, "token " + name, "was made, and cannot be shown again; "
-                    + "revoke it, and make another");
+            throw new CallRefusal(Reply.CONFLICT, "token " + name,
+                    "was made, and cannot be shown again; revoke it, and make another");
         }
         return Reply.ok(CommandSubmitter.fields(effect).put("token", token));
     }
@@ -100,8 +102,10 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
     static void requireUpgraded(ClusterState state) {
         var old = FeatureLevel.below(state, FeatureLevel.ACCESS);
         if (!old.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT, old.stream().map(node -> new Problem("node " + node, "runs "
-                    + "an earlier version; upgrade it first")).toList());
+            throw new CallRefusal(Reply.CONFLICT,
+                    old.stream().map(
+                            node -> new Problem("node " + node, "runs an earlier version; upgrade it first"))
+                            .toList());
         }
     }
 }

@@ -24,8 +24,8 @@ record Caller(String user, Rights rights) {
     void require(Right right) {
         if (!has(right)) {
             throw refusal(has(Right.READ)
-                    ? "has the right " + EnumWords.word(rights.right()) + ", and this "
-                            + "needs " + EnumWords.word(right)
+                    ? "has the right " + EnumWords.word(rights.right()) + ", and this needs "
+                            + EnumWords.word(right)
                     : "has no right: with enable-acl=true that takes an acl_target or acl_group with a role "
                             + "that reads the cib");
         }

@@ -80,8 +80,9 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
 
     private void refuseIfHarmful(ClusterSnapshot snapshot, DrillForecast forecast, Mishap mishap,
             NodeName node) {
-        var down = forecast.fates().stream().filter(Fate::isDown).map(fate -> new Problem("no "
-                + "drill", fate.service() + " would not come back: " + fate.why())).toList();
+        var down = forecast.fates().stream().filter(Fate::isDown)
+                .map(fate -> new Problem("no drill", fate.service() + " would not come back: " + fate.why()))
+                .toList();
         if (!down.isEmpty()) {
             throw new CallRefusal(Reply.CONFLICT, down);
         }

@@ -15,16 +15,18 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.EventQuery;
 import org.quorate.codec.HistoryJson;
 import org.quorate.codec.Json;
+import org.quorate.decision.fencing.FencePlan;
 import org.quorate.history.ActionWords;
 import org.quorate.history.ConfigurationVersion;
-import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.PastState;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.Printer;
 import org.quorate.language.TextDiff;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
+import org.quorate.model.ResourceId;
 import org.quorate.pacemaker.LiveCib;
 import org.quorate.state.VersionedConfiguration;
 
@@ -126,16 +128,21 @@ final class HistoryCalls {
     /** When each fence device last turned each node off. */
     private Reply fencings(Call call) throws IOException {
         call.onlyQuery();
-        var last = new TreeMap<String, HistoryEvent>();
+        var configuration = present.state().configuration();
+        var last = new TreeMap<String, Json>();
         history.events(Instant.MIN, event -> {
             if (event.kind() == Kind.RESULT && !event.fact(Fact.DEVICE).isEmpty()
                     && event.fact(Fact.OPERATION).equals("fence")) {
-                last.put(event.fact(Fact.DEVICE) + " " + event.node(), event);
+                FencePlan
+                        .devices(configuration, new ResourceId(event.fact(Fact.DEVICE)),
+                                new NodeName(event.node()))
+                        .forEach(device -> last.put(device + " " + event.node(),
+                                Json.object().put("device", device.value())
+                                        .put("target", event.node()).put("at", event.at().toString())
+                                        .done()));
             }
         });
-        return Reply.ok(Reply.fields().put("fencings",
-                Json.list(last.values(), event -> Json.object().put("device", event.fact(Fact.DEVICE))
-                        .put("target", event.node()).put("at", event.at().toString()).done())));
+        return Reply.ok(Reply.fields().put("fencings", new Json.Arr(List.copyOf(last.values()))));
     }
 
     private Reply incidents(Call call) {

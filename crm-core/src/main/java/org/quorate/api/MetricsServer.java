@@ -63,7 +63,6 @@ public final class MetricsServer {
         var metrics = new Metrics(StatusMaking.of(control, Instant.now()), LocalClusters.shown(control),
                 control.punctuality().heartbeats(),
                 control.history().failovers(), control.keys().certificate());
-        return new Response(Reply.OK, "text/plain; version=0.0.4; "
-                + "charset=utf-8", metrics.text(), List.of());
+        return new Response(Reply.OK, "text/plain; version=0.0.4; charset=utf-8", metrics.text(), List.of());
     }
 }

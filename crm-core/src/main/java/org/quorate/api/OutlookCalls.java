@@ -60,8 +60,7 @@ final class OutlookCalls {
         if (known.getKey() != state.position().relevant()) {
             known = Map.entry(state.position().relevant(),
                     state.configuration().instances().size() > MOST_AT_A_GLANCE
-                            ? "For what one more loss would do, see: crm "
-                                    + "survive"
+                            ? "For what one more loss would do, see: crm survive"
                             : sentence(survival(control, state, clock.instant())));
             glance = known;
         }
@@ -78,8 +77,8 @@ final class OutlookCalls {
         var same = fatal.stream().filter(loss -> loss.getClass() == fatal.getFirst().getClass())
                 .filter(loss -> survival.after(List.of(loss)).stream().filter(Fate::isDown).map(Fate::service)
                         .toList().contains(down.getFirst().service()));
-        return "The loss of " + same.map(Loss::text).collect(Collectors.joining(" or ")) + " would "
-                + "stop " + down.getFirst().service()
+        return "The loss of " + same.map(Loss::text).collect(Collectors.joining(" or ")) + " would stop "
+                + down.getFirst().service()
                 + (down.size() > 1 ? " and " + (down.size() - 1) + " more" : "") + "; see: crm survive";
     }
 
@@ -87,8 +86,8 @@ final class OutlookCalls {
         call.onlyQuery();
         return turn.answer(() -> {
             if (!control.view().quorum().isQuorate()) {
-                throw new CallRefusal(Reply.UNAVAILABLE, "", "this node has no quorum, so there is nothing "
-                        + "left to lose; see crm status");
+                throw new CallRefusal(Reply.UNAVAILABLE, "",
+                        "this node has no quorum, so there is nothing left to lose; see crm status");
             }
             var survival = survival(control, control.state(), clock.instant());
             var all = Stream.concat(survival.losses().stream().map(List::of), survival.pairs().stream())

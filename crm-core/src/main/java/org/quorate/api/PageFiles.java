@@ -22,8 +22,8 @@ final class PageFiles {
         if (name.matches() && TYPES.containsKey(name.group(2))) {
             try (var file = PageFiles.class.getResourceAsStream("page/" + name.group(1))) {
                 if (file != null) {
-                    return new Response(Reply.OK, TYPES.get(name.group(2)) + "; "
-                            + "charset=utf-8", file.readAllBytes(), List.of());
+                    return new Response(Reply.OK, TYPES.get(name.group(2)) + "; charset=utf-8",
+                            file.readAllBytes(), List.of());
                 }
             } catch (IOException e) {
                 return Response.text(Reply.FAULT, "the page cannot be read; restart the daemon");

@@ -75,8 +75,8 @@ final class QueryCalls {
         call.onlyQuery();
         var configuration = control.state().configuration();
         if (configuration.resources().size() + configuration.constraints().size() > MOST_BOXES) {
-            throw new CallRefusal(Reply.CONFLICT, "graph", "is drawn for at "
-                    + "most " + MOST_BOXES + " resources and constraints; use: crm configure graph");
+            throw new CallRefusal(Reply.CONFLICT, "graph", "is drawn for at most " + MOST_BOXES
+                    + " resources and constraints; use: crm configure graph");
         }
         var sketch = Sketch.of(ConfigurationGraph.of(configuration));
         return Reply.ok(Reply.fields().put("size", point(sketch.size()))

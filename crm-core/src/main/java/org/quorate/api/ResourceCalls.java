@@ -70,8 +70,8 @@ final class ResourceCalls {
     static void refuseObstacles(ClusterControl control, Command.MoveResource move) {
         var obstacles = control.moveObstacles(move);
         if (!obstacles.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT, "resource " + move.resource(), "it would not move "
-                    + "to " + move.to() + ": " + String.join("; ", obstacles));
+            throw new CallRefusal(Reply.CONFLICT, "resource " + move.resource(),
+                    "it would not move to " + move.to() + ": " + String.join("; ", obstacles));
         }
     }
 

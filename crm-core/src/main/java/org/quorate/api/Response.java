@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 record Response(int status, String type, byte[] body, List<String> fields) {
 
     static Response text(int status, String line) {
-        return new Response(status, "text/plain; "
-                + "charset=utf-8", (line + "\n").getBytes(StandardCharsets.UTF_8), List.of());
+        return new Response(status, "text/plain; charset=utf-8",
+                (line + "\n").getBytes(StandardCharsets.UTF_8), List.of());
     }
 
     static Response of(Reply reply) {

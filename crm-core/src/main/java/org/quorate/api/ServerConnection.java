@@ -120,8 +120,8 @@ final class ServerConnection implements AutoCloseable {
         try {
             return handler.answer(HttpRequest.of(head.method(), head.target(), body, head.token()));
         } catch (IllegalArgumentException e) {
-            return Response.of(Reply.problem(Reply.MALFORMED, head.target(), "is not a "
-                    + "path: " + e.getMessage()));
+            return Response
+                    .of(Reply.problem(Reply.MALFORMED, head.target(), "is not a path: " + e.getMessage()));
         }
     }
 
@@ -134,8 +134,8 @@ final class ServerConnection implements AutoCloseable {
             return Optional.empty();
         }
         // Some load balancers name no version.
-        var words = (line.get().matches("[A-Z]+ "
-                + "/\\S*") ? line.get() + " HTTP/1.0" : line.get()).split(" ", -1);
+        var words = (line.get().matches("[A-Z]+ /\\S*") ? line.get() + " HTTP/1.0" : line.get()).split(" ",
+                -1);
         if (words.length != 3 || !words[2].startsWith("HTTP/1.")) {
             throw new CallRefusal(Reply.MALFORMED, "", "this is not an HTTP/1.1 request");
         }

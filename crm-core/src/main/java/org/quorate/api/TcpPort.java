@@ -85,8 +85,8 @@ public final class TcpPort implements AutoCloseable {
             listening.bind(new InetSocketAddress(address.host(), address.port()), most);
         } catch (IOException | RuntimeException e) {
             listening.close();
-            throw new IOException("the address of '" + setting + "', " + address + ", cannot be listened "
-                    + "on: " + e.getMessage(), e);
+            throw new IOException("the address of '" + setting + "', " + address + ", cannot be listened on: "
+                    + e.getMessage(), e);
         }
         var port = new TcpPort(listening, most, visit);
         Thread.ofVirtual().name(setting + "-accept").start(port::accept);

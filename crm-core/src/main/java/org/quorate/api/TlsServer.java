@@ -26,8 +26,8 @@ public final class TlsServer {
     private static final Duration PENALTY = Duration.ofSeconds(1);
     private static final Duration WARN_EVERY = Duration.ofMinutes(1);
     /** The page keeps its token out of cookies, and no frame may hold it. So no other site can use it. */
-    private static final List<String> GUARDS = List.of("Cache-Control: no-store", "X-Content-Type-Options: "
-            + "nosniff", "Referrer-Policy: no-referrer",
+    private static final List<String> GUARDS = List.of("Cache-Control: no-store",
+            "X-Content-Type-Options: nosniff", "Referrer-Policy: no-referrer",
             "Content-Security-Policy: default-src 'none'; script-src 'self'; style-src 'self'; connect-src "
                     + "'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
                     + "require-trusted-types-for 'script'");
@@ -98,8 +98,8 @@ public final class TlsServer {
         long last = warnedAt.get();
         if (System.nanoTime() - last >= WARN_EVERY.toNanos()
                 && warnedAt.compareAndSet(last, System.nanoTime())) {
-            LOG.warn("refused a call without a valid token "
-                    + "from={}", visitor.socket().getInetAddress().getHostAddress());
+            LOG.warn("refused a call without a valid token from={}",
+                    visitor.socket().getInetAddress().getHostAddress());
         }
         LockSupport.parkNanos(PENALTY.toNanos());
         return Response.of(Reply.problem(Reply.UNAUTHORIZED, "", "the token is missing, wrong or revoked; "

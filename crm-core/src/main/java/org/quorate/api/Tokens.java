@@ -28,8 +28,8 @@ public final class Tokens {
         var secret = new byte[BYTES];
         new SecureRandom().nextBytes(secret);
         return "qt_" + HexFormat.of().formatHex(secret) + "."
-                + pin(Base64.getMimeDecoder().decode(authority.certificate().replaceAll("-----[A-Z "
-                        + "]+-----", "")));
+                + pin(Base64.getMimeDecoder()
+                        .decode(authority.certificate().replaceAll("-----[A-Z ]+-----", "")));
     }
 
     /** The part of a token by which a client knows the cluster: half the SHA-256 of the CA's certificate. */

@@ -30,9 +30,9 @@ record UndoCall(ClusterControl control, EditCalls edits) {
             var reversed = Reversal.of(HistoryCalls.content(cib, control.history(), Math.max(0, version - 1)),
                     HistoryCalls.content(cib, control.history(), version), cib.current());
             if (!reversed.conflicts().isEmpty()) {
-                throw new CallRefusal(Reply.CONFLICT, "version " + version, "later commits also "
-                        + "changed " + String.join(", ", reversed.conflicts())
-                        + "; to overwrite them: crm changes undo " + version + " force");
+                throw new CallRefusal(Reply.CONFLICT, "version " + version,
+                        "later commits also changed " + String.join(", ", reversed.conflicts())
+                                + "; to overwrite them: crm changes undo " + version + " force");
             }
             return Difference.between(cib.current(), reversed.configuration());
         } catch (IOException e) {

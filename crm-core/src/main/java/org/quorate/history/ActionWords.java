@@ -53,8 +53,8 @@ public final class ActionWords {
     static String of(Access.Change change) {
         return switch (change) {
             case Access.ConfirmAcl() -> "ACLs are enforced whenever enable-acl=true";
-            case Access.Grant(var name, var token, _) -> "token " + name + " is made, with the "
-                    + "right " + EnumWords.word(token.right());
+            case Access.Grant(var name, var token, _) ->
+                "token " + name + " is made, with the right " + EnumWords.word(token.right());
             case Access.Revoke(var name) -> "token " + name + " is revoked";
         };
     }
@@ -63,8 +63,8 @@ public final class ActionWords {
         return switch (drill.mishap()) {
             case SERVICE -> "the processes of " + drill.resource() + " on " + drill.node() + " are killed";
             case DAEMON -> "the daemon of " + drill.node() + " is killed, and started again";
-            case SILENCE -> "the heartbeats of " + drill.node() + " are dropped "
-                    + "for " + Durations.text(drill.length());
+            case SILENCE ->
+                "the heartbeats of " + drill.node() + " are dropped for " + Durations.text(drill.length());
             case FENCE -> drill.node() + " is fenced";
         };
     }

@@ -27,8 +27,7 @@ public final class Failovers {
             }
             var failover = new Failover(incident.number(), cause.at(),
                     cause.kind() == HistoryEvent.Kind.NODE_LOST
-                            ? cause.node() + " was "
-                                    + "lost"
+                            ? cause.node() + " was lost"
                             : cause.resource() + " failed on " + cause.node(),
                     incident.outage());
             return new Tally(count + 1, outage.plus(failover.outage()),

@@ -23,9 +23,9 @@ public final class IncidentAdvice {
         var advice = new LinkedHashSet<String>();
         var cause = incident.cause();
         if (cause.kind() == Kind.NODE_LOST) {
-            advice.add("Check the power, network and load of " + cause.node() + ". Once it is back, read its "
-                    + "log: crm history log " + cause.node() + ". If it only stalled, raise "
-                    + "failure-detection.");
+            advice.add("Check the power, network and load of " + cause.node()
+                    + ". Once it is back, read its log: crm history log " + cause.node()
+                    + ". If it only stalled, raise failure-detection.");
         }
         if (!cause.fact(Fact.VERSION).isEmpty()) {
             advice.add("A commit changed " + cause.resource() + " just before. Check it: crm changes show "

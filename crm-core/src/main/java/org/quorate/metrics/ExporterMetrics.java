@@ -38,10 +38,10 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
         resources();
         failures();
         constraints();
-        out.gauge(PACEMAKER + "stonith_enabled", "Whether fencing is "
-                + "enabled").sample(bit(OptionCatalog.isOn(configuration, "fencing-enabled")));
-        out.gauge(PACEMAKER + "maintenance_mode_enabled", "Whether the cluster is in "
-                + "maintenance").sample(bit(status.remarks().isInMaintenance()));
+        out.gauge(PACEMAKER + "stonith_enabled", "Whether fencing is enabled")
+                .sample(bit(OptionCatalog.isOn(configuration, "fencing-enabled")));
+        out.gauge(PACEMAKER + "maintenance_mode_enabled", "Whether the cluster is in maintenance")
+                .sample(bit(status.remarks().isInMaintenance()));
         var quorum = status.quorum();
         out.gauge(COROSYNC + "quorate", "Whether this node has quorum").sample(bit(quorum.isQuorate()));
         out.gauge(COROSYNC + "quorum_votes", "The votes of the cluster");
@@ -53,8 +53,8 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
         status.nodes().stream().filter(NodeLine::isUp)
                 .forEach(node -> out.sample(1, "node_id", node.name(), "node", node.name(),
                         "local", Boolean.toString(node.sight() == NodeLine.Sight.SELF)));
-        out.gauge(COROSYNC + "ring_errors", "How many voters this node does not "
-                + "hear").sample(quorum.voters().stream()
+        out.gauge(COROSYNC + "ring_errors", "How many voters this node does not hear")
+                .sample(quorum.voters().stream()
                         .filter(vote -> !vote.isSelf() && vote.heardAgo().filter(
                                 ago -> ago.compareTo(Owners.timings(configuration).failureDetection()) <= 0)
                                 .isEmpty())

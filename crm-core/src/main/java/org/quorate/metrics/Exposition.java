@@ -22,8 +22,8 @@ final class Exposition {
     /** Begins a metric. Its samples follow. */
     Exposition family(String name, String type, String help) {
         family = name;
-        text.append("# HELP ").append(name).append(' ').append(help).append("\n# "
-                + "TYPE ").append(name).append(' ').append(type).append('\n');
+        text.append("# HELP ").append(name).append(' ').append(help).append("\n# TYPE ").append(name)
+                .append(' ').append(type).append('\n');
         return this;
     }
 

@@ -29,32 +29,31 @@ public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeat
         var out = new Exposition();
         new ExporterMetrics(out, status, state.configuration()).write();
         state.cib().history().reversed().stream().findFirst().ifPresent(change -> out
-                .gauge("ha_cluster_pacemaker_config_last_change", "When the configuration last "
-                        + "changed")
+                .gauge("ha_cluster_pacemaker_config_last_change", "When the configuration last changed")
                 .sample(change.at().getEpochSecond()));
         var source = status.source();
-        out.gauge("quorate_info", "The node that "
-                + "answers")
+        out.gauge("quorate_info", "The node that answers")
                 .sample(1, "cluster", source.cluster(), "node", source.node(), "version", source.version());
-        out.gauge("quorate_health", "0 if all is well, 1 if degraded, 2 without quorum or with a service "
-                + "down").sample(Assessment.of(status).level().code());
-        out.gauge("quorate_settled", "Whether the cluster has nothing left to "
-                + "do").sample(Exposition.bit(status.transition().isSettled()));
-        out.gauge("quorate_configuration_version", "The number of the last "
-                + "commit").sample(source.configurationVersion());
+        out.gauge("quorate_health",
+                "0 if all is well, 1 if degraded, 2 without quorum or with a service down")
+                .sample(Assessment.of(status).level().code());
+        out.gauge("quorate_settled", "Whether the cluster has nothing left to do")
+                .sample(Exposition.bit(status.transition().isSettled()));
+        out.gauge("quorate_configuration_version", "The number of the last commit")
+                .sample(source.configurationVersion());
         heartbeats(out);
         failovers(out);
         certificate.ifPresent(valid -> {
-            out.gauge("quorate_certificate_start_timestamp_seconds", "When this node's certificate became "
-                    + "valid").sample(valid.from().getEpochSecond());
-            out.gauge("quorate_certificate_expiry_timestamp_seconds", "When this node's certificate "
-                    + "ends").sample(valid.until().getEpochSecond());
+            out.gauge("quorate_certificate_start_timestamp_seconds",
+                    "When this node's certificate became valid").sample(valid.from().getEpochSecond());
+            out.gauge("quorate_certificate_expiry_timestamp_seconds", "When this node's certificate ends")
+                    .sample(valid.until().getEpochSecond());
         });
         out.gauge("quorate_failed_fencings", "How many of the last fencings have failed in a row")
                 .sample(status.fencings().reversed().stream()
                         .takeWhile(one -> one.ending() != Progress.Ending.SUCCEEDED).count());
-        out.gauge("quorate_operation_duration_seconds", "How long each operation on this node took when it "
-                + "was last recorded");
+        out.gauge("quorate_operation_duration_seconds",
+                "How long each operation on this node took when it was last recorded");
         var self = new NodeName(source.node());
         state.resources().forEach((id, resource) -> resource.on(self).operations()
                 .forEach((key, last) -> out.seconds(last.took(), "resource", id.value(), "operation", key)));
@@ -62,29 +61,29 @@ public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeat
     }
 
     private void heartbeats(Exposition out) {
-        out.gauge("quorate_lease_seconds", "How long a lease "
-                + "lasts").seconds(Owners.timings(state.configuration()).lease());
+        out.gauge("quorate_lease_seconds", "How long a lease lasts")
+                .seconds(Owners.timings(state.configuration()).lease());
         out.gauge("quorate_lease_margin_seconds", "The least that was left of the lease at a renewal in the "
                 + "last minute; 0 without a lease")
                 .seconds(status.quorum().isQuorate() ? heartbeats.leaseLeft() : Duration.ZERO);
-        out.gauge("quorate_heartbeat_lateness_seconds", "The most that a heartbeat was late in the last "
-                + "minute").seconds(heartbeats.lateness());
-        out.family("quorate_leases_ended_total", "counter", "How often this daemon has lost its "
-                + "lease").sample(heartbeats.leasesEnded());
-        out.family("quorate_leader_changes_total", "counter", "How often this daemon has seen a new "
-                + "leader").sample(heartbeats.leaderChanges());
+        out.gauge("quorate_heartbeat_lateness_seconds",
+                "The most that a heartbeat was late in the last minute").seconds(heartbeats.lateness());
+        out.family("quorate_leases_ended_total", "counter", "How often this daemon has lost its lease")
+                .sample(heartbeats.leasesEnded());
+        out.family("quorate_leader_changes_total", "counter", "How often this daemon has seen a new leader")
+                .sample(heartbeats.leaderChanges());
     }
 
     private void failovers(Exposition out) {
-        out.family("quorate_failovers_total", "counter", "The failovers in this node's recent "
-                + "history").sample(failovers.count());
-        out.family("quorate_failover_outage_seconds_total", "counter", "How long those have interrupted "
-                + "services").seconds(failovers.outage());
+        out.family("quorate_failovers_total", "counter", "The failovers in this node's recent history")
+                .sample(failovers.count());
+        out.family("quorate_failover_outage_seconds_total", "counter",
+                "How long those have interrupted services").seconds(failovers.outage());
         failovers.last().ifPresent(last -> {
-            out.gauge("quorate_last_failover_timestamp_seconds", "When the last failover "
-                    + "began").sample(last.at().getEpochSecond());
-            out.gauge("quorate_last_failover_outage_seconds", "How long it interrupted "
-                    + "services").seconds(last.outage());
+            out.gauge("quorate_last_failover_timestamp_seconds", "When the last failover began")
+                    .sample(last.at().getEpochSecond());
+            out.gauge("quorate_last_failover_outage_seconds", "How long it interrupted services")
+                    .seconds(last.outage());
         });
     }
 }

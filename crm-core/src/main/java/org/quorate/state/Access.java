@@ -55,20 +55,20 @@ public record Access(boolean isAclConfirmed, SortedMap<String, Token> tokens, Op
             case ConfirmAcl() -> noted(state, new Access(true, tokens, now.authority));
             case Grant(var name, var token, var authority) -> {
                 if (tokens.putIfAbsent(name, token) != null) {
-                    yield Applied.refused(state, "token " + name, "exists; revoke it first, or take another "
-                            + "name");
+                    yield Applied.refused(state, "token " + name,
+                            "exists; revoke it first, or take another name");
                 }
                 if (tokens.size() > MOST_TOKENS) {
-                    yield Applied.refused(state, "token " + name, "the limit is " + MOST_TOKENS + " tokens; "
-                            + "revoke one");
+                    yield Applied.refused(state, "token " + name,
+                            "the limit is " + MOST_TOKENS + " tokens; revoke one");
                 }
                 yield now.authority.orElse(authority).equals(authority)
                         ? noted(state, new Access(now.isAclConfirmed, tokens, Optional.of(authority)))
                         : Applied.refused(state, "token " + name, "another change came first; try again");
             }
             case Revoke(var name) -> tokens.remove(name) == null
-                    ? Applied.refused(state, "token " + name, "does not "
-                            + "exist" + Suggestion.hint(name, tokens.keySet()))
+                    ? Applied.refused(state, "token " + name,
+                            "does not exist" + Suggestion.hint(name, tokens.keySet()))
                     : noted(state, new Access(now.isAclConfirmed, tokens,
                             now.authority.filter(_ -> !tokens.isEmpty())));
         };

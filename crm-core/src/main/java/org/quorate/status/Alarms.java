@@ -58,8 +58,7 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
         new TreeSet<>(told).stream().filter(
                 name -> !troubles.containsKey(name) && (name.equals(QUORUM) || tellsOfResources(status)))
                 .forEach(name -> events.add(event(status, name, "0", name.equals(QUORUM)
-                        ? "quorum is "
-                                + "back"
+                        ? "quorum is back"
                         : "no longer blocked")));
         return new Step(new Alarms(since, raised, hadQuorum || status.quorum().isQuorate()), events);
     }
@@ -68,8 +67,8 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
         var troubles = new TreeMap<String, String>();
         if (!status.quorum().isQuorate() && status.node(status.source().node())
                 .filter(self -> self.is(NodeStatus.Presence.LEAVING)).isEmpty()) {
-            troubles.put(QUORUM, "quorum is lost; not "
-                    + "heard: " + String.join(" ", Assessment.offline(status)));
+            troubles.put(QUORUM,
+                    "quorum is lost; not heard: " + String.join(" ", Assessment.offline(status)));
         }
         for (var resource : tellsOfResources(status) ? status.primitives() : List.<ResourceLine>of()) {
             resource.troubles().blocked().stream().findFirst()

@@ -44,8 +44,8 @@ public record Assessment(Level level, List<String> problems) {
         offline(status).forEach(node -> degraded.add("node " + node + " is offline"));
         for (var node : status.nodes()) {
             if (node.isUp() && (node.isStandby() || node.isInMaintenance())) {
-                degraded.add("node " + node.name() + " is "
-                        + "in " + (node.isStandby() ? "standby" : "maintenance"));
+                degraded.add(
+                        "node " + node.name() + " is in " + (node.isStandby() ? "standby" : "maintenance"));
             }
         }
         if (status.remarks().isInMaintenance()) {
@@ -79,8 +79,7 @@ public record Assessment(Level level, List<String> problems) {
                     || resource.isUnmanaged();
             (isMinor ? degraded : critical).add(id + (resource.running().isEmpty()
                     ? " is stopped"
-                    : " has "
-                            + "failed"));
+                    : " has failed"));
         } else if (!resource.troubles().failures().isEmpty()) {
             degraded.add(id + " has failed on " + resource.troubles().failures().getFirst().node());
         } else if (!resource.troubles().blocked().isEmpty() && !resource.isStopWanted()

@@ -27,8 +27,8 @@ class AclsTest {
             """;
 
     private static Configuration with(String rules) {
-        var parsed = CrmLanguage.parse(RESOURCES + "role r " + rules + "\nacl_group staff "
-                + "r\n", AgentKnowledge.NONE);
+        var parsed = CrmLanguage.parse(RESOURCES + "role r " + rules + "\nacl_group staff r\n",
+                AgentKnowledge.NONE);
         assertThat(parsed.problems()).isEmpty();
         return ((EditResult.Edited) ConfigurationEdits.apply(Configuration.EMPTY, parsed.edits()))
                 .configuration();

@@ -45,7 +45,7 @@ class AlarmsTest {
     void aBootingNodeWaitsAMinuteForItsQuorum() {
         control.loseQuorum();
 
-        assertThat(Stream.of(0, 59, 60).map(this::at)).containsExactly(List.of(), List.of(), List.of("quorum "
-                + "1"));
+        assertThat(Stream.of(0, 59, 60).map(this::at)).containsExactly(List.of(), List.of(),
+                List.of("quorum 1"));
     }
 }

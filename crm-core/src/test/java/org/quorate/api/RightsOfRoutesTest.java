@@ -28,8 +28,8 @@ class RightsOfRoutesTest extends RoutesFixture {
     void everyRouteRefusesTheRightsBelowItsOwn() {
         routes.all().forEach((path, route) -> Stream.of(Right.values())
                 .filter(right -> !right.includes(route.right()) && !path.equals("/v1/agent/command"))
-                .forEach(right -> assertThat(as(right, route.method(), path, "{}").status()).as("%s with "
-                        + "%s", path, right).isEqualTo(Reply.FORBIDDEN)));
+                .forEach(right -> assertThat(as(right, route.method(), path, "{}").status())
+                        .as("%s with %s", path, right).isEqualTo(Reply.FORBIDDEN)));
         assertThat(control.authors).isEmpty();
     }
 
@@ -67,8 +67,8 @@ class RightsOfRoutesTest extends RoutesFixture {
         assertThat(json(as(Right.ADMIN, "POST", "/v1/agent/command", search)).whole("exit")).isZero();
         assertThat(as(Right.READ, "GET", "/v1/cib", "").body().line()).contains("password")
                 .doesNotContain("geheim");
-        assertThat(as(Right.READ, "POST", "/v1/simulate", "{\"cib\": "
-                + "true}").body().line()).contains("password").doesNotContain("geheim");
+        assertThat(as(Right.READ, "POST", "/v1/simulate", "{\"cib\": true}").body().line())
+                .contains("password").doesNotContain("geheim");
         assertThat(json(as(Right.READ, "POST", "/v1/agent/command", search)).whole("exit")).isNotZero();
     }
 

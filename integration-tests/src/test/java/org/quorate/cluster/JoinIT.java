@@ -183,12 +183,12 @@ class JoinIT {
         var daemon = must("n2", "cat /run/quorate/quorated.lock");
         var line = lab.joinLine("n1").split(" ", -1);
         var wrong = line[3] + " --token " + "0".repeat(32) + line[5].substring(32);
-        assertThat(type("n2", "crm cluster change-node --name db2 " + wrong).text()).contains("has not made "
-                + "that token", "goes on as before");
+        assertThat(type("n2", "crm cluster change-node --name db2 " + wrong).text())
+                .contains("has not made that token", "goes on as before");
         must("n2", "nft add table inet shut && nft add chain inet shut in '{ type filter hook input priority "
                 + "0; }' && nft add rule inet shut in ip daddr 10.77.0.22 udp dport 7481 drop");
-        assertThat(type("n2", "crm cluster change-node -i 10.77.0.22").text()).contains("10.77.0.22:7481 "
-                + "(UDP)");
+        assertThat(type("n2", "crm cluster change-node -i 10.77.0.22").text())
+                .contains("10.77.0.22:7481 (UDP)");
         assertThat(must("n2", "nft delete table inet shut && crm status >/dev/null && cat "
                 + "/run/quorate/quorated.lock")).isEqualTo(daemon);
 

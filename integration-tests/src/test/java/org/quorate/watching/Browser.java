@@ -61,8 +61,7 @@ final class Browser implements AutoCloseable {
     /** The value of an expression, or of its promise, as text. */
     String evaluate(String expression) throws IOException {
         return call("Runtime.evaluate", Json.object().put("awaitPromise", true)
-                .put("expression", "Promise.resolve().then(() => " + expression + ").then(String, "
-                        + "String)"))
+                .put("expression", "Promise.resolve().then(() => " + expression + ").then(String, String)"))
                 .field("result").text("value", "");
     }
 

@@ -68,8 +68,7 @@ class PageTrial {
     private Relay logIn(LabNode node, String with) throws IOException {
         var relay = ((NamespaceLab) test.lab()).relay(node.address(), WatchedCluster.API);
         browser.open("https://" + relay.address() + "/");
-        test.await("the login has the "
-                + "focus", ClusterUnderTest.RECOVERY,
+        test.await("the login has the focus", ClusterUnderTest.RECOVERY,
                 () -> browser.evaluate("document.activeElement.id").equals("token"));
         browser.enter(with);
         return relay;
@@ -105,8 +104,8 @@ class PageTrial {
             view("survive", "no quorum");
             browser.look(390, 800, "dark");
             view("overview", "Links");
-            assertThat(browser.evaluate("document.documentElement.scrollWidth <= "
-                    + "innerWidth")).isEqualTo("true");
+            assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
+                    .isEqualTo("true");
         }
     }
 
@@ -199,7 +198,7 @@ class PageTrial {
         }
         assertThat(delays).allMatch(delay -> delay >= 0);
         Collections.sort(delays);
-        Files.writeString(WatchedCluster.result("page.txt"), "a commit on another node is on the page "
-                + "after " + delays.get(10) + " ms (median of 20), at most " + delays.getLast() + " ms\n");
+        Files.writeString(WatchedCluster.result("page.txt"), "a commit on another node is on the page after "
+                + delays.get(10) + " ms (median of 20), at most " + delays.getLast() + " ms\n");
     }
 }

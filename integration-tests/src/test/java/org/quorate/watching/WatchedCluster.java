@@ -37,6 +37,27 @@ record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoC
         }
     }
 
+    /** Configures an alert that each node writes to a file of its own. */
+    void noteAlerts() throws IOException {
+        for (var node : test.lab().nodes()) {
+            node.exec("sh", "-c", "printf '#!/bin/sh\\necho \"$CRM_alert_kind $CRM_alert_rc "
+                    + "$CRM_alert_desc\" >>/run/disk/events\\n' >/run/disk/note; chmod +x /run/disk/note");
+        }
+        crm("configure alert note /run/disk/note");
+    }
+
+    void awaitAlert(List<LabNode> senders, String beginning) {
+        test.await("an alert says " + beginning, ClusterUnderTest.RECOVERY, () -> {
+            for (var node : senders) {
+                if (node.exec("cat", "/run/disk/events").text().lines()
+                        .anyMatch(line -> line.startsWith(beginning))) {
+                    return true;
+                }
+            }
+            return false;
+        });
+    }
+
     /** A file for figures or pictures. */
     static Path result(String name) throws IOException {
         return Files.createDirectories(Path.of("target/watching")).resolve(name);
@@ -48,8 +69,8 @@ record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoC
     }
 
     String grant(String name, String right) throws IOException {
-        return crm("access "
-                + "grant " + name + " " + right).lines().filter(line -> line.startsWith("qt_")).findFirst()
+        return crm("access grant " + name + " " + right).lines().filter(line -> line.startsWith("qt_"))
+                .findFirst()
                 .orElseThrow();
     }
 

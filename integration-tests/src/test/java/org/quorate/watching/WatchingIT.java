@@ -73,8 +73,8 @@ class WatchingIT {
         assertThat(cluster.remotely(token, test.node("n2"), "configure", "show").text()).contains("passwd=")
                 .doesNotContain("geheim");
         assertRefused(cluster.remotely(token, first, "node", "standby", "n2"), "has the right read");
-        assertRefused(cluster.remotely(token, first, "resource", "secret", "ipmi", "show", "passwd"), "needs "
-                + "admin");
+        assertRefused(cluster.remotely(token, first, "resource", "secret", "ipmi", "show", "passwd"),
+                "needs admin");
         assertRefused(cluster.remotely(token, first, "access", "grant", "more", "admin"), "needs admin");
         cluster.crm("access revoke reader");
         assertRefused(cluster.remotely(token, first, "status"), "token");
@@ -128,35 +128,26 @@ class WatchingIT {
 
     @Test
     void theLossAndReturnOfQuorumAreToldInEveryWay() throws IOException {
-        var events = first.disk().resolve("events");
-        for (var node : test.lab().nodes()) {
-            node.exec("sh", "-c", "printf '#!/bin/sh\\necho \"$CRM_alert_kind $CRM_alert_desc\" "
-                    + ">>\"$CRM_alert_recipient\"\\n' >/run/disk/note; chmod +x /run/disk/note");
-        }
-        cluster.crm("configure alert note /run/disk/note to " + events);
-        assertThat(cluster.metrics(first)).contains("\nha_cluster_corosync_quorate "
-                + "1\n", "\nquorate_lease_margin_seconds ");
+        cluster.noteAlerts();
+        assertThat(cluster.metrics(first)).contains("\nha_cluster_corosync_quorate 1\n",
+                "\nquorate_lease_margin_seconds ");
         assertThat(test.crm(first, "status", "nagios").text()).startsWith("QUORATE OK").hasLineCount(1);
 
         first.cutLink();
         try {
-            test.await("the loss is "
-                    + "told", ClusterUnderTest.RECOVERY,
-                    () -> first.exec("cat", events.toString()).text().contains("quorum quorum is lost"));
+            cluster.awaitAlert(List.of(first), "quorum 1 quorum is lost");
             var nagios = test.cluster().crm(first, "status", "nagios");
             assertThat(nagios.text()).contains("CRITICAL", "no quorum").hasLineCount(1);
             assertThat(nagios.exit()).isEqualTo(2);
             assertThat(first.exec("curl", "-s", "--noproxy", "*",
                     "http://127.0.0.1:" + WatchedCluster.METRICS + "/metrics").text())
                     .contains("\nha_cluster_corosync_quorate 0\n", "\nquorate_health 2\n");
-            assertThat(test.cluster().crm(test.node("n2"), "survive").text()).contains("STAYS DOWN: no "
-                    + "quorum");
+            assertThat(test.cluster().crm(test.node("n2"), "survive").text())
+                    .contains("STAYS DOWN: no quorum");
         } finally {
             first.healLink();
         }
-        test.await("the return is "
-                + "told", ClusterUnderTest.RECOVERY,
-                () -> first.exec("cat", events.toString()).text().contains("quorum quorum is back"));
+        cluster.awaitAlert(List.of(first), "quorum 0 quorum is back");
         cluster.crm("configure delete note");
     }
 
@@ -166,8 +157,7 @@ class WatchingIT {
         var junk = test.node("n3");
         junk.start(LabCommand.of("perl", "-e", JUNK, first.address(), "" + WatchedCluster.API,
                 "" + WatchedCluster.METRICS));
-        test.await("the connections are "
-                + "held", ClusterUnderTest.RECOVERY,
+        test.await("the connections are held", ClusterUnderTest.RECOVERY,
                 () -> junk.exec("test", "-e", "/run/junk-is-held").succeeded());
 
         assertThat(cluster.remotely(token, first, "status").text()).contains("3 of 3 nodes");
@@ -191,8 +181,8 @@ class WatchingIT {
         assertThat(report.text()).contains("Clients had no answer for", "forecast");
         assertThat(report.exit()).as(report.text()).isZero();
         assertThat(test.webServerPid(node)).isNotEqualTo(before);
-        test.await("the failure is "
-                + "forgotten", ClusterUnderTest.RECOVERY, () -> !test.resource("web").has("failed"));
+        test.await("the failure is forgotten", ClusterUnderTest.RECOVERY,
+                () -> !test.resource("web").has("failed"));
     }
 
     @Test

@@ -23,15 +23,15 @@ import org.quorate.crmsh.lab.LabNode;
 /** Runs Prometheus and each drill on a cluster, and writes the figures to target/watching. */
 class WatchingTrial {
 
-    private static final int DRILLS = 3;
+    private static final int DRILLS = 5;
 
     @Test
     void prometheusFiresTheShippedRules() throws IOException {
         try (var cluster = WatchedCluster.start()) {
             var test = cluster.test();
             var client = test.lab().client();
-            var lint = client.exec("sh", "-c", "curl -s --noproxy '*' http://10.77.0.1:7485/metrics | "
-                    + "promtool check metrics");
+            var lint = client.exec("sh", "-c",
+                    "curl -s --noproxy '*' http://10.77.0.1:7485/metrics | promtool check metrics");
             assertThat(lint.text()).isEmpty();
             assertThat(lint.exit()).isZero();
             var example = ClusterUnderTest.HOME.resolve("config-examples/monitoring");
@@ -39,8 +39,8 @@ class WatchingTrial {
                     + "evaluation_interval: 1s}' >>/run/prometheus.yml", example.toString());
             client.start(LabCommand.of("prometheus", "--config.file=/run/prometheus.yml",
                     "--storage.tsdb.path=/run/prometheus", "--web.listen-address=127.0.0.1:9090"));
-            test.await("all nodes are scraped", ClusterUnderTest.START, () -> query(client, "sum(up) == "
-                    + "3").contains("value"));
+            test.await("all nodes are scraped", ClusterUnderTest.START,
+                    () -> query(client, "sum(up) == 3").contains("value"));
             assertThat(query(client, "ALERTS{alertstate='firing'}")).doesNotContain("alertname");
 
             cluster.crm("configure primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3");
@@ -48,10 +48,14 @@ class WatchingTrial {
             cluster.crm("-w configure colocation together inf: data service");
             cluster.crm("resource failcount web set " + test.active("web").name() + " 1");
             awaitFiring(test, "ResourceFailed");
+            cluster.noteAlerts();
             cluster.power().breakDown();
             test.active("web").kill9();
             awaitFiring(test, "DaemonDown", "NodeOffline", "FencingFails", "ServiceDown");
+            cluster.awaitAlert(test.cluster().up(), "fencing 1");
+            cluster.awaitAlert(test.cluster().up(), "blocked 1");
             cluster.power().repair();
+            cluster.awaitAlert(test.cluster().up(), "blocked 0");
             awaitFiring(test, "Failover");
             test.mend();
             assertDashboardHasData(client, example);
@@ -62,8 +66,8 @@ class WatchingTrial {
     }
 
     private static void assertDashboardHasData(LabNode client, Path example) throws IOException {
-        var queries = Pattern.compile("\"expr\": "
-                + "(\".*?[^\\\\]\")").matcher(Files.readString(example.resolve("quorate-dashboard.json")))
+        var queries = Pattern.compile("\"expr\": (\".*?[^\\\\]\")")
+                .matcher(Files.readString(example.resolve("quorate-dashboard.json")))
                 .results()
                 .map(found -> JsonAt.root(Json.read(found.group(1).getBytes(StandardCharsets.UTF_8))).text())
                 .toList();
@@ -93,25 +97,55 @@ class WatchingTrial {
             var test = cluster.test();
             var token = cluster.grant("driller", "admin");
             cluster.crm("configure primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3");
-            cluster.crm("-w configure property failure-detection=1s");
-            cluster.crm("-w configure unset property failure-detection");
-            assertThat(test.cluster().crm(test.another(), "cluster", "health").text()).contains("has not "
-                    + "fenced");
+            cluster.crm("configure primitive pdu stonith:fence_lab params pcmk_host_list=n1,n2,n3");
+            cluster.crm("configure fencing_topology n1: ipmi,pdu n2: ipmi,pdu n3: ipmi,pdu");
+            useDefaultDetection(cluster);
+            assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
+                    .contains("has not fenced");
             var lines = new StringBuilder("drill     forecast, measured (ms)\n");
             for (var mishap : List.of("service", "silence", "daemon", "fence")) {
                 lines.append(String.format(Locale.ROOT, "%-9s", mishap));
                 for (int run = 0; run < DRILLS; run++) {
                     var report = drill(cluster, token, mishap);
-                    lines.append(String.format(Locale.ROOT, " %5d %5d "
-                            + " ", report.field("forecast").duration().toMillis(),
+                    lines.append(String.format(Locale.ROOT, " %5d %5d  ",
+                            report.field("forecast").duration().toMillis(),
                             report.field("outage").duration().toMillis()));
                 }
                 lines.append('\n');
             }
-            assertThat(cluster.power().shots()).hasSize(DRILLS);
+            assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(DRILLS);
             assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
-                    .contains("ipmi: fenced");
+                    .contains("ipmi: fenced", "pdu: fenced");
             Files.writeString(WatchedCluster.result("drills.txt"), lines);
+        }
+    }
+
+    private static void useDefaultDetection(WatchedCluster cluster) throws IOException {
+        cluster.crm("-w configure property failure-detection=1s");
+        cluster.crm("-w configure unset property failure-detection");
+    }
+
+    @Test
+    void aFloodCostsNoLeaseAndLocksOutNoOperator() throws IOException {
+        try (var cluster = WatchedCluster.start()) {
+            var test = cluster.test();
+            var node = test.node("n1");
+            var token = cluster.grant("patient", "read");
+            useDefaultDetection(cluster);
+            long ended = test.cluster().get(node, "/v1/metrics").orElseThrow().whole("leasesEnded");
+            for (var url : List.of("https://10.77.0.1:7484/v1/status", "http://10.77.0.1:7485/metrics")) {
+                test.node("n3")
+                        .start(LabCommand.of("curl", "-sk", "--noproxy", "*", "--parallel",
+                                "--parallel-immediate", "--parallel-max", "200",
+                                "-H", "Authorization: Bearer wrong", url + "?[1-9999999]"));
+            }
+            test.awaitLog(node, "refused a call without a valid token");
+
+            for (int call = 0; call < 10; call++) {
+                assertThat(cluster.remotely(token, node, "status").text()).contains("3 of 3 nodes");
+            }
+            assertThat(test.cluster().get(node, "/v1/metrics").orElseThrow().whole("leasesEnded"))
+                    .isEqualTo(ended);
         }
     }
 
@@ -143,8 +177,7 @@ class WatchingTrial {
             test.awaitLog(test.another(node), "node " + node.name() + " is lost");
             shell.signal("KILL");
 
-            test.await("the node is "
-                    + "back", ClusterUnderTest.RECOVERY,
+            test.await("the node is back", ClusterUnderTest.RECOVERY,
                     () -> test.cluster().status(test.another(node)).map(View::of).orElseThrow()
                             .isMember(node.name()));
         }
@@ -156,21 +189,20 @@ class WatchingTrial {
             var test = cluster.test();
             var node = test.node("n1");
             var file = node.disk().resolve("many.crm");
-            Files.write(node.seenFromHere(file), IntStream.range(0, 1000).mapToObj(number -> "primitive "
-                    + "r" + number + " ocf:quorate:Dummy").toList());
+            Files.write(node.seenFromHere(file), IntStream.range(0, 1000)
+                    .mapToObj(number -> "primitive r" + number + " ocf:quorate:Dummy").toList());
             test.crm(node, "configure", "load", "update", file.toString());
-            test.awaitView("all "
-                    + "run", Duration.ofMinutes(5), view -> view.isSettled() && view.places().size() > 1000);
+            test.awaitView("all run", Duration.ofMinutes(5),
+                    view -> view.isSettled() && view.places().size() > 1000);
             // The pause is longer than a text is kept.
             var times = test.lab().client().exec(List.of("sh", "-c", "for i in $(seq 30); do curl -s "
                     + "--noproxy '*' -o /run/scrape -w '%{time_total}\\n' http://10.77.0.1:7485/metrics; "
-                    + "sleep 1.1; "
-                    + "done"), Duration.ofMinutes(2)).text().lines()
+                    + "sleep 1.1; done"), Duration.ofMinutes(2)).text().lines()
                     .map(time -> Math.round(1000 * Double.parseDouble(time))).toList();
 
             assertThat(cluster.metrics(node)).contains("resource=\"r999\"");
-            Files.writeString(WatchedCluster.result("scrape.txt"), "scrapes of 1,000 resources, from the "
-                    + "first (ms): " + times + "\n");
+            Files.writeString(WatchedCluster.result("scrape.txt"),
+                    "scrapes of 1,000 resources, from the first (ms): " + times + "\n");
         }
     }
 }

@@ -77,8 +77,8 @@ class AlertAgentsTest {
             }
             assertThat(agent.waitFor()).isZero();
         }
-        assertThat(heard).contains("RCPT TO:<ops@example.org>", "Subject: [critical] "
-                + "n1: " + TEXT.replace('\n', ' '))
+        assertThat(heard)
+                .contains("RCPT TO:<ops@example.org>", "Subject: [critical] n1: " + TEXT.replace('\n', ' '))
                 .noneMatch(line -> line.startsWith("Bcc"));
     }
 

@@ -137,8 +137,7 @@ public final class Survival {
                         ? why(rehearsal, service)
                         : Pairs.isPair(state) && damage.lost().size() == 1
                                 ? "the other node cannot be fenced"
-                                : "no "
-                                        + "quorum");
+                                : "no quorum");
     }
 
     private Duration takeoverWait(Work work, Set<NodeName> lost) {

@@ -87,8 +87,8 @@ public final class ApiClient implements Api {
         var there = connection;
         if (there == null) {
             there = remote.isPresent()
-                    ? new ClientConnection(new TlsTransport(remote.get()), "Authorization: "
-                            + "Bearer " + remote.get().token() + "\r\n")
+                    ? new ClientConnection(new TlsTransport(remote.get()),
+                            "Authorization: Bearer " + remote.get().token() + "\r\n")
                     : new ClientConnection(new SocketTransport(socket), "");
             connection = there;
         }

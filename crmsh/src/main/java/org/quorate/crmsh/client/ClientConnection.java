@@ -63,8 +63,8 @@ final class ClientConnection {
     }
 
     private void send(String method, String path, byte[] body) throws IOException {
-        var head = method + " " + path + " HTTP/1.1\r\nHost: "
-                + "quorate\r\n" + fields + "Content-Length: " + body.length
+        var head = method + " " + path + " HTTP/1.1\r\nHost: quorate\r\n" + fields + "Content-Length: "
+                + body.length
                 + (body.length > 0 ? "\r\nContent-Type: application/json" : "") + "\r\n\r\n";
         var bytes = ByteBuffer.allocate(head.length() + body.length)
                 .put(head.getBytes(StandardCharsets.ISO_8859_1)).put(body).flip();

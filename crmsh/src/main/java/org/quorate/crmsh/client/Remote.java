@@ -10,9 +10,9 @@ public record Remote(HostPort address, String token) {
     /** Throws IllegalArgumentException with a message for the user. */
     public static Remote of(String host, String token) {
         if (!token.strip().matches("qt_[0-9a-f]{32}\\.[0-9a-f]{32}")) {
-            throw new IllegalArgumentException("--host needs a token in "
-                    + "QUORATE_TOKEN" + (token.isBlank() ? "" : ", and that is none")
-                    + "; make one on a node: crm access grant NAME read");
+            throw new IllegalArgumentException(
+                    "--host needs a token in QUORATE_TOKEN" + (token.isBlank() ? "" : ", and that is none")
+                            + "; make one on a node: crm access grant NAME read");
         }
         return new Remote(host.matches("(\\[.*]|[^:]*):\\d+")
                 ? HostPort.parse(host)

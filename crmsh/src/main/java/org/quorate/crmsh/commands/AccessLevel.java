@@ -45,8 +45,8 @@ record AccessLevel(Session session) implements Level {
         session.say(tokens.isEmpty() ? "Tokens: none" : "Tokens:");
         tokens.forEach(token -> session.say("  " + StatusPage.padded(token.text("name"), width) + "  "
                 + StatusPage.padded(token.text("right"), "operate".length())
-                + "  "
-                + "made " + TimeWords.local().text(token.field("at").instant()) + " by " + token.text("by")));
+                + "  made " + TimeWords.local().text(token.field("at").instant()) + " by "
+                + token.text("by")));
     }
 
     /** Only the token goes to standard output, so that a script can take it. */
@@ -70,8 +70,9 @@ record AccessLevel(Session session) implements Level {
     }
 
     private void certificate(Arguments arguments) {
-        var certificate = access().maybe("certificate").orElseThrow(() -> Refusal.because("the CA comes with "
-                + "the first token: crm access grant NAME read")).text();
+        var certificate = access().maybe("certificate").orElseThrow(
+                () -> Refusal.because("the CA comes with the first token: crm access grant NAME read"))
+                .text();
         if (arguments.wantsJson()) {
             session.say("certificate", Json.text(certificate));
         } else {

@@ -79,8 +79,7 @@ final class ClusterHealth {
                 MACHINES_LIMIT) instanceof CallResult.Done(var reply))) {
             return List.of();
         }
-        return devices.stream().map(id -> "fence "
-                + "device " + id + ": "
+        return devices.stream().map(id -> "fence device " + id + ": "
                 + reply.field("fencings").items().stream().filter(each -> each.text("device").equals(id))
                         .map(each -> "fenced " + each.text("target") + " at "
                                 + TimeWords.local().text(each.field("at").instant()))

@@ -10,8 +10,8 @@ final class LocalCommands {
     private static final Set<String> OF_CLUSTER = Set.of("status", "health", "wait", "wait_for_startup",
             "turn-on-graces", "token", "rotate-keys",
             "restrict-arbiter", "force-quorum", "remove");
-    private static final Set<String> OTHERS = Set.of(" report", "maintenance action", "history log", "node "
-            + "server", "configure rsctest", "sbd status");
+    private static final Set<String> OTHERS = Set.of(" report", "maintenance action", "history log",
+            "node server", "configure rsctest", "sbd status");
 
     private LocalCommands() {}
 
@@ -20,8 +20,8 @@ final class LocalCommands {
         if (session.place().remote().isPresent() && (level.name().equals("cluster")
                 ? !OF_CLUSTER.contains(command.name())
                 : OTHERS.contains(name))) {
-            throw Refusal.because(name.strip() + " works on the machine where it is typed, so not with "
-                    + "--host; type it on a node");
+            throw Refusal.because(name.strip()
+                    + " works on the machine where it is typed, so not with --host; type it on a node");
         }
     }
 }

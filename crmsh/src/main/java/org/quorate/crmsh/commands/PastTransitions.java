@@ -34,8 +34,8 @@ record PastTransitions(Session session, HistoryScope scope) {
     List<ShellCommand> commands() {
         return List.of(
                 ShellCommand.of("transitions", "", Arity.NONE, words -> list(words, _ -> true)).withJson(),
-                ShellCommand.of("peinputs", "[<number>|<from>:<to> ...] "
-                        + "[v]", Arity.ANY, this::inputs).withJson(),
+                ShellCommand.of("peinputs", "[<number>|<from>:<to> ...] [v]", Arity.ANY, this::inputs)
+                        .withJson(),
                 ShellCommand.of("latest", "", Arity.NONE, this::transition).withJson(),
                 ShellCommand.of("transition", "[log|showdot|save|tags] [<number>] [v] [scores] [<shadow>]",
                         Arity.ANY, this::transition).withJson());

@@ -22,8 +22,8 @@ final class RemoteCommands {
     List<ShellCommand> commands() {
         return List.of(ShellCommand.of("run", "<command> [<node> ...]", Arity.atLeast(1), this::run),
                 ShellCommand.of("copy", "<file> [<node> ...]", Arity.atLeast(1), this::copy),
-                ShellCommand.of("diff", "<file> [--checksum] [<node> "
-                        + "...]", Arity.atLeast(1), this::diff).withJson(),
+                ShellCommand.of("diff", "<file> [--checksum] [<node> ...]", Arity.atLeast(1), this::diff)
+                        .withJson(),
                 ShellCommand.of("enable", "[--all|<node> ...]", Arity.ANY,
                         words -> systemctl("enable", words)),
                 ShellCommand.of("disable", "[--all|<node> ...]", Arity.ANY,

@@ -44,8 +44,8 @@ record Replies(DaemonPlace place) {
 
     Refusal notRunning(String why) {
         if (place.remote().isPresent()) {
-            return Refusal.because(place.remote().get() + " cannot be used: " + why + "; see 'api' in "
-                    + "quorated.conf(5)");
+            return Refusal.because(
+                    place.remote().get() + " cannot be used: " + why + "; see 'api' in quorated.conf(5)");
         }
         if (why.contains("Permission denied")) {
             return Refusal.because("you may not use " + place.socket()

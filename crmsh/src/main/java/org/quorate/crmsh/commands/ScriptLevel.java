@@ -41,9 +41,9 @@ final class ScriptLevel implements Level {
     public List<ShellCommand> commands() {
         var all = new ArrayList<>(staging.onLatest(List.of(
                 ShellCommand.of("list", "[all] [names]", Arity.of(0, 2), this::list).withJson(),
-                ShellCommand.of("show", "<script> "
-                        + "[all]", Arity.of(1, 2), this::show).withJson().alias("describe",
-                                "info"),
+                ShellCommand.of("show", "<script> [all]", Arity.of(1, 2), this::show).withJson().alias(
+                        "describe",
+                        "info"),
                 ShellCommand.of("verify", PARAMETERS, Arity.atLeast(1),
                         words -> print(filled(wizard(words), values(words)))),
                 ShellCommand.of("run", PARAMETERS, Arity.atLeast(1), this::run))));

@@ -31,8 +31,8 @@ final class ShowCommands {
     List<ShellCommand> commands() {
         return List.of(ShellCommand.of("show", "[xml] [<selection> ...]", Arity.ANY, this::show).withJson(),
                 ShellCommand.of("diff", "", Arity.NONE, this::diff).withJson(),
-                ShellCommand.of("get_property", "[-t|--true] [<name> "
-                        + "...]", Arity.ANY, this::property).withJson()
+                ShellCommand.of("get_property", "[-t|--true] [<name> ...]", Arity.ANY, this::property)
+                        .withJson()
                         .alias("get-property", "show-property", "show_property"),
                 ShellCommand.of("graph", "[dot [<file> [dot|svg]]]", Arity.of(0, 3), this::graph),
                 ShellCommand.of("schema", "[<schema>]", Arity.of(0, 1), this::schema).withJson(),

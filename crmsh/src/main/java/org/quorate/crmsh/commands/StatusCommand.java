@@ -87,8 +87,7 @@ final class StatusCommand {
             session.say(new StatusSections(status, new Paint(false)).nagios(assessment));
             level = assessment.level();
         } catch (Refusal refusal) {
-            session.say("QUORATE CRITICAL "
-                    + "- "
+            session.say("QUORATE CRITICAL - "
                     + String.valueOf(refusal.getMessage()).lines().findFirst().orElse("").replace('|', '/'));
         }
         if (level != Assessment.Level.OK) {

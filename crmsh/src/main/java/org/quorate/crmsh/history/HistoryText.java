@@ -97,8 +97,7 @@ public record HistoryText(TimeWords times) {
                     ? "  and "
                     : isLoss
                             ? "plus at least "
-                            : "plus up "
-                                    + "to ")
+                            : "plus up to ")
                     + cause.fact(Fact.UNNOTICED) + " before the cluster noticed");
         }
         return lines;
@@ -132,8 +131,8 @@ public record HistoryText(TimeWords times) {
 
     /** Without the internal words that events of earlier releases have, and those of monitors. */
     private static String plain(HistoryEvent event) {
-        return event.text().strip().replaceFirst(" \\(incarnation \\d+\\)", "").replaceFirst("silent for "
-                + "\\{[^=]*=(\\d+)ms.*", "not heard for $1 ms")
+        return event.text().strip().replaceFirst(" \\(incarnation \\d+\\)", "")
+                .replaceFirst("silent for \\{[^=]*=(\\d+)ms.*", "not heard for $1 ms")
                 .replaceFirst("^monitor_\\d+ of", "monitor of");
     }
 }

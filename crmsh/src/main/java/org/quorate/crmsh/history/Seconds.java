@@ -15,8 +15,7 @@ public final class Seconds {
                 ? "%.2f s"
                 : seconds < 20
                         ? "%.1f s"
-                        : "%.0f "
-                                + "s",
+                        : "%.0f s",
                 seconds);
     }
 }

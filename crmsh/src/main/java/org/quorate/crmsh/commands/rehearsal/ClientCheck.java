@@ -63,8 +63,8 @@ final class ClientCheck implements AutoCloseable {
         } catch (URISyntaxException e) {
             // It is refused below.
         }
-        throw Refusal.usage("drill: '" + check + "' is not http://HOST/PATH, https://HOST/PATH or "
-                + "tcp://HOST:PORT");
+        throw Refusal.usage(
+                "drill: '" + check + "' is not http://HOST/PATH, https://HOST/PATH or tcp://HOST:PORT");
     }
 
     private static boolean fetches(URI uri) throws IOException {

@@ -70,14 +70,13 @@ public record DrillCommand(Session session) {
     private void tell(JsonAt plan) {
         session.say("Drill: " + plan.text("does") + ".");
         if (plan.flag("fenced", false)) {
-            session.say("  " + plan.text("node") + " is really reset or turned off, and returns only if it "
-                    + "starts Quorate at boot.");
+            session.say("  " + plan.text("node")
+                    + " is really reset or turned off, and returns only if it starts Quorate at boot.");
         }
         var hit = plan.field("services").items().stream().filter(fate -> fate.has("after")).toList();
-        hit.forEach(fate -> session.say("  " + fate.text("service") + " would serve "
-                + "on " + String.join(", ", fate.list("nodes", JsonAt::text))
-                + "; clients would get no answer for "
-                + "about " + Seconds.text(fate.field("outage").duration())
+        hit.forEach(fate -> session.say("  " + fate.text("service") + " would serve on "
+                + String.join(", ", fate.list("nodes", JsonAt::text))
+                + "; clients would get no answer for about " + Seconds.text(fate.field("outage").duration())
                 + (fate.flag("fencingUnknown", false) ? " and the fencing" : "")));
         if (hit.isEmpty()) {
             session.say("  No service would be interrupted.");
@@ -91,8 +90,7 @@ public record DrillCommand(Session session) {
         if (!options.has("--yes") && !(isAsked && session.confirms("Do this to the live cluster?"))) {
             throw Refusal.because("nothing was done" + (isAsked
                     ? ""
-                    : "; without a keyboard, confirm with "
-                            + "--yes"));
+                    : "; without a keyboard, confirm with --yes"));
         }
     }
 
@@ -114,21 +112,19 @@ public record DrillCommand(Session session) {
         if (!await(() -> session.status(ANSWER).filter(hasNoticed).isPresent(),
                 NOTICE.plus(longest(plan, "after")))) {
             return "the cluster has noticed nothing" + (mishap == Mishap.SERVICE
-                    ? "; the resource may have "
-                            + "no process"
+                    ? "; the resource may have no process"
                     : "; see crm status");
         }
         if (!await(() -> session.status(ANSWER).filter(now -> now.transition().isSettled()
                 && (plan.flag("fenced", false) || now.node(node).filter(NodeLine::isUp).isPresent()))
                 .isPresent(), RECOVERY)) {
-            return "the cluster has not recovered within " + RECOVERY.toMinutes() + " minutes; see crm "
-                    + "status";
+            return "the cluster has not recovered within " + RECOVERY.toMinutes()
+                    + " minutes; see crm status";
         }
         long settled = System.nanoTime();
         return await(() -> check.answersSince(settled) >= ENOUGH_ANSWERS, NOTICE)
                 ? ""
-                : "the cluster has "
-                        + "settled, but the check gets no answer; see crm status";
+                : "the cluster has settled, but the check gets no answer; see crm status";
     }
 
     private static boolean await(BooleanSupplier condition, Duration limit) {

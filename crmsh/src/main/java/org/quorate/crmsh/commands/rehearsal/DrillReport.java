@@ -57,8 +57,10 @@ record DrillReport(Duration forecast, List<Long> answers, long end) {
         var span = Seconds.text(Duration.ofNanos(step * COLUMNS));
         var shown = gaps().stream()
                 .filter(each -> each.equals(gap) || each.length() > Math.max(2 * step, MARGIN / 2)).toList();
-        return List.of("Clients had no answer for " + Seconds.text(outage()) + "; the forecast "
-                + "was " + Seconds.text(forecast) + ".", "",
+        return List.of(
+                "Clients had no answer for " + Seconds.text(outage()) + "; the forecast was "
+                        + Seconds.text(forecast) + ".",
+                "",
                 "  measured  " + bar(shown, from, step, served) + "  " + Seconds.text(outage()),
                 "  forecast "
                         + " "

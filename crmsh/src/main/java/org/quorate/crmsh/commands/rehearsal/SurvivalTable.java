@@ -36,10 +36,10 @@ record SurvivalTable(JsonAt reply) {
         if (isDown(fate)) {
             return Optional.of("STAYS DOWN: " + fate.text("why", ""));
         }
-        return fate.maybe("after").map(after -> "serves "
-                + "on " + String.join(", ", fate.list("nodes", JsonAt::text)) + " after "
-                + "about " + Seconds.text(after.duration())
-                + (fate.flag("fencingUnknown", false) ? " and the fencing" : ""));
+        return fate.maybe("after")
+                .map(after -> "serves on " + String.join(", ", fate.list("nodes", JsonAt::text))
+                        + " after about " + Seconds.text(after.duration())
+                        + (fate.flag("fencingUnknown", false) ? " and the fencing" : ""));
     }
 
     List<String> lines(Paint paint, int width) {
@@ -61,8 +61,7 @@ record SurvivalTable(JsonAt reply) {
         lines.add(survivesOne()
                 ? paint.as(Tone.GOOD, "Every service survives any one loss.")
                 : paint.as(Tone.BAD, reply.flag("complete", false)
-                        ? "One loss can leave a service "
-                                + "down."
+                        ? "One loss can leave a service down."
                         : "Not every single loss was tried."));
         return lines;
     }
@@ -82,10 +81,10 @@ record SurvivalTable(JsonAt reply) {
         if (outcome.isEmpty()) {
             lines.add(paint.as(Tone.GOOD, "      no service is interrupted"));
         }
-        outcome.forEach((words, services) -> Wrapping.wrap("     "
-                + " ", String.join(", ", services) + " " + words, width)
-                .forEach(line -> lines
-                        .add(paint.as(words.startsWith("STAYS") ? Tone.BAD : Tone.WARNING, line))));
+        outcome.forEach(
+                (words, services) -> Wrapping.wrap("      ", String.join(", ", services) + " " + words, width)
+                        .forEach(line -> lines
+                                .add(paint.as(words.startsWith("STAYS") ? Tone.BAD : Tone.WARNING, line))));
         return lines;
     }
 }

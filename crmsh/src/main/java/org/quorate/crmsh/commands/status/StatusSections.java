@@ -76,8 +76,7 @@ public record StatusSections(ClusterStatus status, Paint paint) {
         var troubles = troubles(status);
         return Printable.line((troubles.isEmpty()
                 ? "CLUSTER OK: "
-                : "CLUSTER "
-                        + "WARN: " + String.join("; ", troubles) + "; ")
+                : "CLUSTER WARN: " + String.join("; ", troubles) + "; ")
                 + counts());
     }
 
@@ -90,14 +89,13 @@ public record StatusSections(ClusterStatus status, Paint paint) {
                 .line("QUORATE " + level + " - "
                         + (assessment.problems().isEmpty() ? "" : assessment.summary() + "; ") + counts())
                 .replace('|', '/')
-                + " | "
-                + "nodes=" + status.votes() + ";;;0;" + status.nodes().size() + " resources="
+                + " | nodes=" + status.votes() + ";;;0;" + status.nodes().size() + " resources="
                 + active(status.primitives()) + ";;;0;" + status.primitives().size();
     }
 
     private String counts() {
-        return status.votes() + " of " + status.nodes().size() + " nodes "
-                + "online, " + active(status.primitives()) + " of " + status.primitives().size()
+        return status.votes() + " of " + status.nodes().size() + " nodes online, "
+                + active(status.primitives()) + " of " + status.primitives().size()
                 + " resources active";
     }
 

@@ -59,18 +59,16 @@ public final class StatusView {
         var assessment = Assessment.of(status);
         var oneMore = outlook.text("oneMoreLoss", "");
         if (assessment.level() == Assessment.Level.OK) {
-            page.wrapped("", ("Healthy. " + oneMore).strip(), oneMore.startsWith("The "
-                    + "loss") ? Tone.WARNING : Tone.GOOD);
+            page.wrapped("", ("Healthy. " + oneMore).strip(),
+                    oneMore.startsWith("The loss") ? Tone.WARNING : Tone.GOOD);
         } else if (status.quorum().isQuorate()) {
             var tone = assessment.level() == Assessment.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
             page.wrapped(assessment.level() + ": ", assessment.summary() + ". " + oneMore, tone);
         }
-        outlook.maybe("lastFailover").ifPresent(last -> page.wrapped("Last "
-                + "failover: ",
+        outlook.maybe("lastFailover").ifPresent(last -> page.wrapped("Last failover: ",
                 page.ago(last.field("at").instant()) + " ago, " + last.text("cause") + "; "
                         + Seconds.text(last.field("outage").duration())
-                        + " without service. See: crm history "
-                        + "incident " + last.whole("incident"),
+                        + " without service. See: crm history incident " + last.whole("incident"),
                 Tone.QUIET));
     }
 
