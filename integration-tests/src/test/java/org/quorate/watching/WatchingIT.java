@@ -142,12 +142,13 @@ class WatchingIT {
             assertThat(first.exec("curl", "-s", "--noproxy", "*",
                     "http://127.0.0.1:" + WatchedCluster.METRICS + "/metrics").text())
                     .contains("\nha_cluster_corosync_quorate 0\n", "\nquorate_health 2\n");
-            assertThat(test.cluster().crm(test.node("n2"), "survive").text())
-                    .contains("STAYS DOWN: no quorum");
+            test.await("the others know that one more loss is fatal", ClusterUnderTest.RECOVERY,
+                    () -> test.cluster().crm(test.node("n2"), "survive").text().contains("One loss can"));
         } finally {
             first.healLink();
         }
         cluster.awaitAlert(List.of(first), "quorum 0 quorum is back");
+        test.mend();
         cluster.crm("configure delete note");
     }
 
