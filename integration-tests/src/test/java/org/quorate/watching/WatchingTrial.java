@@ -1,5 +1,7 @@
 package org.quorate.watching;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,6 +23,7 @@ import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
 /** Runs Prometheus and each drill on a cluster, and writes the figures to target/watching. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class WatchingTrial {
 
     private static final int DRILLS = 5;
