@@ -32,9 +32,9 @@ public final class Tokens {
                         .decode(authority.certificate().replaceAll("-----[A-Z ]+-----", "")));
     }
 
-    /** The part of a token by which a client knows the cluster: half the SHA-256 of the CA's certificate. */
-    public static String pin(byte[] certificate) {
-        return digest(certificate).substring(0, 2 * BYTES);
+    /** The first half of the SHA-256, in hexadecimal. A token names its cluster's CA by that. */
+    public static String pin(byte[] bytes) {
+        return digest(bytes).substring(0, 2 * BYTES);
     }
 
     static String digest(String token) {

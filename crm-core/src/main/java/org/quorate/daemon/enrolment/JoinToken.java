@@ -1,12 +1,11 @@
 package org.quorate.daemon.enrolment;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.quorate.api.Tokens;
 
 /**
  * What a new machine needs to join.
@@ -25,21 +24,12 @@ record JoinToken(String secret, String pin) {
     }
 
     static JoinToken of(String secret, X509Certificate authority) throws CertificateException {
-        return new JoinToken(secret, digest(authority.getEncoded()));
+        return new JoinToken(secret, Tokens.pin(authority.getEncoded()));
     }
 
     static Optional<JoinToken> parse(String text) {
         return Optional.of(text).filter(whole -> whole.matches("[0-9a-f]{32}\\.[0-9a-f]{32}"))
                 .map(whole -> new JoinToken(whole.substring(0, 2 * BYTES), whole.substring(2 * BYTES + 1)));
-    }
-
-    /** The first half of the SHA-256, in hexadecimal. */
-    static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes), 0, BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     String text() {

@@ -7,13 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
+import org.quorate.api.PinnedAuthority;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.setup.CertificateAuthority;
@@ -45,36 +42,8 @@ final class JoinWire {
     }
 
     static SSLContext ofCaller(JoinToken token) throws GeneralSecurityException {
-        var context = SSLContext.getInstance("TLSv1.3");
-        context.init(null, new TrustManager[]{new Pinned(token.pin())}, null);
-        return context;
-    }
-
-    /** Ignores the certificates' dates, so that a wrong clock gets an error of its own. */
-    private record Pinned(String pin) implements X509TrustManager {
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            if (chain.length != 2 || !JoinToken.digest(chain[1].getEncoded()).equals(pin)
-                    || !chain[0].getSubjectX500Principal().getName().equals("CN=" + DESK)) {
-                throw new CertificateException("it is not the cluster that made this token");
-            }
-            try {
-                chain[0].verify(chain[1].getPublicKey());
-            } catch (GeneralSecurityException e) {
-                throw new CertificateException("its certificate is forged", e);
-            }
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("a caller accepts no calls");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
+        return new PinnedAuthority(token.pin(), ("CN=" + DESK)::equals,
+                "it is not the cluster that made this token").context();
     }
 
     /** Proves that a caller has the key that it names. A used token thus serves nobody else. */

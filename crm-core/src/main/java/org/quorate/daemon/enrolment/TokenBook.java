@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.api.Tokens;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -66,7 +67,7 @@ final class TokenBook {
     }
 
     static String digest(String text) {
-        return JoinToken.digest(text.getBytes(StandardCharsets.UTF_8));
+        return Tokens.pin(text.getBytes(StandardCharsets.UTF_8));
     }
 
     List<Entry> entries(Instant now) {

@@ -7,12 +7,8 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
-import java.security.cert.X509Certificate;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509TrustManager;
-import org.quorate.api.Tokens;
+import org.quorate.api.PinnedAuthority;
 
 /**
  * A connection to a daemon's TLS port. The token is sent only to a server that has a certificate of its CA.
@@ -25,36 +21,11 @@ final class TlsTransport implements Transport {
 
     private final SSLSocket socket;
 
-    private record Pinned(String token) implements X509TrustManager {
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            if (chain.length != 2 || !token.endsWith("." + Tokens.pin(chain[1].getEncoded()))) {
-                throw new CertificateException("it is not a data node of the cluster that made this token, "
-                        + "or all tokens were revoked since");
-            }
-            try {
-                chain[0].verify(chain[1].getPublicKey());
-            } catch (GeneralSecurityException e) {
-                throw new CertificateException("its certificate is forged", e);
-            }
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-            throw new CertificateException("the shell accepts no calls");
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
-    }
-
     TlsTransport(Remote remote) throws IOException {
+        var pin = remote.token().substring(remote.token().lastIndexOf('.') + 1);
         try {
-            var context = SSLContext.getInstance("TLSv1.3");
-            context.init(null, new TrustManager[]{new Pinned(remote.token())}, null);
+            var context = new PinnedAuthority(pin, _ -> true, "it is not a data node of the cluster that "
+                    + "made this token, or all tokens were revoked since").context();
             socket = (SSLSocket) context.getSocketFactory().createSocket();
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java has no TLS", e);
