@@ -82,7 +82,7 @@ final class TermsConfirmation {
         boolean isOfPromotion = hold.holding() == Hold.Holding.PROMOTION
                 || hold.holding() == Hold.Holding.PROMOTED_INSTANCE;
         return isOfPromotion && hold.guard() == Guard.STOP && !hold.isHeldOver() && step.cluster().hasGraces()
-                && step.cluster().resource(id).on(step.self()).activity().mayRun()
+                && mayHaveProcess(step, id)
                 && step.cluster().resource(id).owners().stream()
                         .filter(owner -> owner.is(step.self(), step.mine()))
                         .anyMatch(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
@@ -98,13 +98,18 @@ final class TermsConfirmation {
                 && HoldUpdates.begun(step).values().stream()
                         .noneMatch(run -> run.resource().equals(id) && !run.isRecurring());
         var status = step.cluster().resource(id);
-        var activity = status.on(step.self()).activity();
-        boolean isUncovered = activity.mayRun() && !isAtRest && status.owners().stream()
+        boolean isUncovered = mayHaveProcess(step, id) && !isAtRest && status.owners().stream()
                 .anyMatch(owner -> owner.is(step.self(), step.mine()) && owner.requiresFencing());
         return step.holds().of(id).filter(hold -> !hold.isHeldOver())
                 .filter(hold -> hold.guard() == Guard.WATCHDOG
                         || (hold.guard().hasDeadline() && (isAtRest || isUncovered)))
                 .isPresent();
+    }
+
+    /** A refresh makes the log forget that a resource runs, until its probe has ended. */
+    private static boolean mayHaveProcess(NodeStep step, ResourceId id) {
+        var activity = step.cluster().resource(id).on(step.self()).activity();
+        return activity.mayRun() || activity instanceof Activity.Unknown;
     }
 
     static void examined(NodeStep step, NodeEvent.Examined examined) {

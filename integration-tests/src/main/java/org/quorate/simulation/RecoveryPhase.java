@@ -107,7 +107,7 @@ final class RecoveryPhase {
                 .keySet()
                 .stream().filter(name -> name.value().startsWith("n"))
                 .forEach(name -> operator.online(by, name))));
-        world.agenda().in(AGAIN.get(1), this::endLateStandbys);
+        AGAIN.stream().skip(1).forEach(after -> world.agenda().in(after, this::endLateStandbys));
         for (long after : AGAIN) {
             world.agenda().in(after + 500_000_000L,
                     () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.START, by)));

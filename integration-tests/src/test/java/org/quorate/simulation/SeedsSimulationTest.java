@@ -251,6 +251,12 @@ class SeedsSimulationTest {
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
+            // A lagging node saw the move of what it had paused. The stop waited for a monitor for good.
+            "2812700299, 2+1",
+            // A restart by hand and a refresh in maintenance. The node then promised to kill it, unchecked.
+            "2812734766, 3",
+            // Simulator bug: a stopped daemon committed a standby after the operator had last looked.
+            "2812791683, 2+1",
             // A service started on a dependency that had failed, while a third node's daemon restarted.
             "2712323620, 3",
             // An instance that had been restarted by hand was demoted, and promoted again on short terms.

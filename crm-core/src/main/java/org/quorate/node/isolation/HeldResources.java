@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -49,10 +50,15 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
 
     /** The resources with an unfinished action of that task for this incarnation. */
     SortedSet<ResourceId> pending(Task task) {
+        return pending(run -> run.task() == task);
+    }
+
+    /** The same for any kind of action. */
+    SortedSet<ResourceId> pending(Predicate<Run> isMeant) {
         var pending = new TreeSet<ResourceId>();
         var progress = cluster.progress();
         for (var action : progress.transition().actions()) {
-            if (action.work() instanceof Run run && run.task() == task && run.node().equals(node)
+            if (action.work() instanceof Run run && isMeant.test(run) && run.node().equals(node)
                     && run.incarnation().equals(incarnation) && !progress.hasEnded(action)) {
                 pending.add(run.resource());
             }

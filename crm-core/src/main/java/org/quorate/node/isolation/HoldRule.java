@@ -121,10 +121,21 @@ public final class HoldRule {
         boolean mayGiveBack = Graces.mayGiveBack(held.cluster(), id, held.node());
         return switch (hold.stage()) {
             case PAUSED -> !mayGiveBack || (hold.follows() == Follows.LEASE
-                    && status.on(held.node()).activity() instanceof Activity.Failing);
+                    && (status.on(held.node()).activity() instanceof Activity.Failing
+                            || blocksItsMove(held, id)));
             case RUNNING -> !mayGiveBack && !status.owners().isEmpty() && !held.isLeftAlone(id);
             case PAUSING, RESUMING, RELEASING, KILLED, RELEASED -> false;
         };
+    }
+
+    /**
+     * A node whose log lags may skip the state that gave a paused resource back, and next see its move. It
+     * may then not resume it, while the stop waits for a monitor or the like, which does not run in a pause.
+     */
+    private static boolean blocksItsMove(HeldResources held, ResourceId id) {
+        return OtherOwner.isAnyElsewhere(held.cluster(), id, held.node())
+                && held.pending(Task.STOP).contains(id)
+                && held.pending(run -> !run.isProbe() && run.task() != Task.STOP).contains(id);
     }
 
     private Hold hold(ResourceId id, Stage stage) {
