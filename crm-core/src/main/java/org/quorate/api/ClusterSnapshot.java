@@ -1,6 +1,7 @@
 package org.quorate.api;
 
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -55,12 +56,15 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     /** A problem of a resource that is still running. */
     record Warning(NodeName node, String why) {}
 
-    List<Warning> warnings(ResourceId primitive) {
-        return running(primitive).stream().map(place -> new NodeName(place.node()))
-                .flatMap(node -> state.resource(primitive).on(node).operations().entrySet().stream()
-                        .flatMap(last -> warning(primitive, last.getKey(), last.getValue()).stream())
-                        .map(why -> new Warning(node, why)))
-                .distinct().toList();
+    List<Warning> warnings(ResourceId primitive, List<ResourceLine.Place> running) {
+        var found = new LinkedHashSet<Warning>();
+        for (var place : running) {
+            var node = new NodeName(place.node());
+            state.resource(primitive).on(node).operations()
+                    .forEach((key, last) -> warning(primitive, key, last)
+                            .ifPresent(why -> found.add(new Warning(node, why))));
+        }
+        return List.copyOf(found);
     }
 
     private Optional<String> warning(ResourceId id, String key, OpRecord last) {

@@ -5,8 +5,10 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
+import org.quorate.codec.StatusJson;
 import org.quorate.state.ClusterState;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.status.ClusterStatus;
 
 /** Hides passwords from callers below {@code admin}. Thread-safe. */
 final class Masking {
@@ -15,6 +17,11 @@ final class Masking {
 
     static Reply of(Reply reply) {
         return new Reply(reply.status(), (Json.Obj) new Redaction(_ -> false).of(reply.body()));
+    }
+
+    /** For a page, in which a secret could be cut off or wrapped, and then not be recognized. */
+    static ClusterStatus of(ClusterStatus status) {
+        return StatusJson.status(JsonAt.root(new Redaction(_ -> false).of(StatusJson.json(status))));
     }
 
     /** For Pacemaker's commands, which could otherwise search the values. */

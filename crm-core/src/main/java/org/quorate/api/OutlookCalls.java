@@ -8,12 +8,15 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.codec.Json;
+import org.quorate.codec.OutlookJson;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Survival;
 import org.quorate.model.EnumWords;
 import org.quorate.state.ClusterState;
 import org.quorate.status.Assessment;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.Outlook;
 
 /** What further losses would do, and what the last one did. */
 final class OutlookCalls {
@@ -46,13 +49,15 @@ final class OutlookCalls {
                 .put("right", EnumWords.word(call.caller().rights().right()))
                 .put("level", EnumWords.word(assessment.level()))
                 .put("problems", Json.texts(assessment.problems()))
-                .putUnlessEmpty("oneMoreLoss",
-                        status.transition().isSettled() ? oneMoreLoss(control.state()) : "");
-        control.history().failovers().last()
-                .ifPresent(last -> fields.put("lastFailover", Json.object().put("incident", last.number())
-                        .put("at", last.at().toString()).put("cause", last.cause())
-                        .put("outage", millis(last.outage())).done()));
+                .putAll(OutlookJson.json(of(status)));
         return Reply.ok(fields);
+    }
+
+    Outlook of(ClusterStatus status) {
+        return new Outlook(status.transition().isSettled() ? oneMoreLoss(control.state()) : "",
+                control.history().failovers().last().map(
+                        last -> new Outlook.LastFailover(last.number(), last.at(), last.cause(),
+                                last.outage())));
     }
 
     private String oneMoreLoss(ClusterState state) {

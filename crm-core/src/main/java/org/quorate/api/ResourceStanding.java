@@ -60,7 +60,7 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
         var lines = new ArrayList<String>();
         for (var primitive : snapshot.primitives(id)) {
             var said = new LinkedHashMap<String, List<String>>();
-            snapshot.warnings(primitive).stream()
+            snapshot.warnings(primitive, snapshot.running(primitive)).stream()
                     .filter(warning -> nodes.isEmpty() || nodes.contains(warning.node()))
                     .forEach(warning -> said.computeIfAbsent(warning.why(), _ -> new ArrayList<>())
                             .add(warning.node().value()));

@@ -37,11 +37,13 @@ final class ResourceStatusLines {
     private final ClusterSnapshot snapshot;
     private final ClusterView control;
     private final Map<ResourceId, String> pending;
+    private final boolean isAllInMaintenance;
 
     ResourceStatusLines(ClusterSnapshot snapshot, ClusterView control) {
         this.snapshot = snapshot;
         this.control = control;
         pending = pending(snapshot);
+        isAllInMaintenance = OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
     }
 
     List<ResourceLine> all() {
@@ -75,7 +77,7 @@ final class ResourceStatusLines {
         var id = primitive.id();
         var meta = new EffectiveAttributes(snapshot.state().configuration(), snapshot.at()).meta(primitive);
         boolean maintenance = ClusterSnapshot.isTrue(meta.getOrDefault("maintenance", "false"))
-                || OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
+                || isAllInMaintenance;
         return line(id, new ResourceLine.Primitive(primitive.agent().toString(),
                 meta.getOrDefault("target-role", "Started"),
                 ClusterSnapshot.isTrue(meta.getOrDefault("is-managed", "true")),
@@ -84,13 +86,13 @@ final class ResourceStatusLines {
 
     private ResourceLine line(ResourceId id, ResourceLine.Shape shape) {
         var container = snapshot.state().configuration().containerOf(id).map(found -> found.id().value());
-        return new ResourceLine(id.value(), shape, container.orElse(""),
-                snapshot.running(id), troubles(id),
+        var running = snapshot.running(id);
+        return new ResourceLine(id.value(), shape, container.orElse(""), running, troubles(id, running),
                 pending.getOrDefault(id, ""),
                 snapshot.state().resource(id).requests().stream().map(ResourceStatusLines::request).toList());
     }
 
-    private Troubles troubles(ResourceId id) {
+    private Troubles troubles(ResourceId id, List<ResourceLine.Place> running) {
         var failed = new ArrayList<Troubles.Failure>();
         var unknown = new ArrayList<String>();
         snapshot.state().resource(id).nodes().forEach((node, known) -> {
@@ -100,7 +102,11 @@ final class ResourceStatusLines {
             }
         });
         var blocked = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE).blocked();
-        var warnings = snapshot.warnings(id).stream()
+        var warned = snapshot.warnings(id, running);
+        if (blocked.isEmpty() && warned.isEmpty()) {
+            return new Troubles(List.of(), failed, unknown, List.of(), List.of());
+        }
+        var warnings = warned.stream()
                 .map(warning -> new Troubles.Warning(warning.node().value(), Printable.line(warning.why())));
         var consents = blocked.stream()
                 .filter(reason -> reason.kind() == Reason.Kind.DATA_LOSS

@@ -58,6 +58,7 @@ final class Routes {
         var queries = new QueryCalls(control, clock, waiting.watch());
         var outlook = new OutlookCalls(control, clock);
         get("/v1/status", queries::status);
+        get("/v1/status/text", new StatusTextCall(control, clock, outlook)::answer);
         get("/v1/outlook", outlook::outlook);
         get("/v1/survive", outlook::survive);
         get("/v1/metrics", queries::metrics);

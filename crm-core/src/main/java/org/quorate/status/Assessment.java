@@ -99,6 +99,9 @@ public record Assessment(Level level, List<String> problems) {
         var containers = new HashMap<String, String>();
         status.resources().forEach(resource -> containers.put(resource.id(), resource.container()));
         for (var resource : status.primitives()) {
+            if (resource.container().isEmpty()) {
+                continue;
+            }
             var clone = containers.getOrDefault(resource.container(), "").isEmpty()
                     ? resource.container()
                     : containers.getOrDefault(resource.container(), "");

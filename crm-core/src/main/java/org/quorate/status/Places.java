@@ -3,22 +3,21 @@ package org.quorate.status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.OpRecord;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.status.ResourceLine.Health;
 import org.quorate.status.ResourceLine.Place;
 
 /** Where a primitive runs, in which role and how well. Every view of the cluster takes that from here. */
 public final class Places {
+
+    private static final List<String> BEGINNINGS = List.of("promote_0", "start_0", "monitor_0");
 
     private Places() {}
 
@@ -47,7 +46,12 @@ public final class Places {
     }
 
     private static Optional<Instant> since(ResourceOnNode known) {
-        return Stream.of("promote_0", "start_0", "monitor_0").map(key -> known.operations().get(key))
-                .filter(Objects::nonNull).findFirst().map(OpRecord::at);
+        for (var key : BEGINNINGS) {
+            var last = known.operations().get(key);
+            if (last != null) {
+                return Optional.of(last.at());
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -38,6 +38,7 @@ final class HouseRules {
             Map.entry("history", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("dc", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("status", Set.of("model", "state")),
+            Map.entry("display", Set.of("model", "agent", "state", "status")),
             Map.entry("language", Set.of("model", "agent", "cib")),
             Map.entry("drawing", Set.of("model", "language", "policy")),
             Map.entry("access", Set.of("model", "state", "cib")),

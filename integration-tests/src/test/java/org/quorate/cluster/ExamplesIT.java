@@ -27,11 +27,8 @@ import org.quorate.crmsh.lab.Poller;
 class ExamplesIT {
 
     private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(20);
-    private static final Path FAKES = Path.of("../resource-agents/src/test/fakes").toAbsolutePath()
-            .normalize();
-    private static final String SERVER = ClusterUnderTest.HOME + "/config-examples/web-vip/web-server";
     private static final Map<String, String> FOR_MYSQL = Map.of("binfile=/usr/sbin/mysqld user=mysql",
-            "binfile=" + SERVER + " cmdline_options=\"0.0.0.0 3306\"");
+            "binfile=" + ExampleTexts.SERVER + " cmdline_options=\"0.0.0.0 3306\"");
 
     @TempDir
     private Path cloud;
@@ -55,19 +52,9 @@ class ExamplesIT {
         test.crm(test.node("n2"), "node", "online", "n2");
     }
 
-    private static String text(String example, String file) throws IOException {
-        return Files.readString(ClusterUnderTest.HOME.resolve("config-examples/" + example + "/" + file))
-                .replace("/opt/quorate/", ClusterUnderTest.HOME + "/");
-    }
-
     /** Replaces the configuration with the example, after substituting local values. */
     private void load(String example, Map<String, String> here) throws IOException {
-        var text = text(example, example + ".crm");
-        for (var one : here.entrySet()) {
-            assertThat(text).contains(one.getKey());
-            text = text.replace(one.getKey(), one.getValue());
-        }
-        loadText(text);
+        loadText(ExampleTexts.of(example, here));
     }
 
     private void loadText(String text) throws IOException {
@@ -78,15 +65,6 @@ class ExamplesIT {
         assertThat(test.crm(node, "configure", "load", "replace", file.toString()).text())
                 .doesNotContain("the agent advises");
         test.awaitSettled();
-    }
-
-    /** The path under which a node calls the fake cloud command. */
-    private String fake(String program) throws IOException {
-        var file = cloud.resolve(program);
-        Files.writeString(file, "#!/bin/sh\nFAKE_CLOUD=" + cloud + " FAKE_HERE=i-$(uname -n) exec "
-                + FAKES.resolve(program) + " \"$@\"\n");
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
-        return file.toString();
     }
 
     private void awaitClient(Poller poller, long since) {
@@ -105,7 +83,7 @@ class ExamplesIT {
             var scripts = node.disk().resolve("init.d");
             var script = node.seenFromHere(scripts.resolve("site"));
             Files.createDirectories(script.getParent());
-            Files.writeString(script, text("haresources", "site"));
+            Files.writeString(script, ExampleTexts.text("haresources", "site"));
             Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
             assertThat(node.exec("mount", "--bind", scripts.toString(), "/etc/init.d").succeeded()).isTrue();
         }
@@ -134,7 +112,7 @@ class ExamplesIT {
 
     @Test
     void theAzureEndpointPointsToTheWorkingServer() throws IOException {
-        load("mysql-azure-endpoint", with(FOR_MYSQL, Map.of("/usr/bin/az", fake("az"))));
+        load("mysql-azure-endpoint", with(FOR_MYSQL, Map.of("/usr/bin/az", ExampleTexts.fake(cloud, "az"))));
         var before = test.active("endpoint");
         assertThat(owner()).containsExactly(before.name());
 
@@ -180,9 +158,7 @@ class ExamplesIT {
 
     @Test
     void theVpcAddressFailsOverThroughTheCloudCommand() throws IOException {
-        Files.writeString(cloud.resolve("ip"), "10.77.0.100\n");
-        load("alibaba-vpc", Map.of("/usr/local/bin/aliyun", fake("aliyun"), "172.16.0.222 cidr_netmask=16",
-                "10.77.0.100 cidr_netmask=24", "n1:i-113xhadtu n2:i-11kf0kbv7", "n1:i-n1 n2:i-n2"));
+        loadText(ExampleTexts.alibabaVpc(cloud));
         var poller = test.lab().poll("10.77.0.100", 80);
         var before = test.active("web");
         awaitClient(poller, System.nanoTime());
@@ -199,11 +175,7 @@ class ExamplesIT {
 
     @Test
     void theAddressLeavesAHaproxyThatHangs() throws IOException {
-        loadText("""
-                primitive server ocf:quorate:anything params binfile=%s cmdline_options="0.0.0.0 8080" \
-                    ready_port=8080 op monitor interval=1s
-                clone servers server
-                """.formatted(SERVER) + text("haproxy", "haproxy.crm"));
+        loadText(ExampleTexts.haproxy());
         var poller = test.lab().poll("10.77.0.100", 80);
         awaitClient(poller, System.nanoTime());
         var before = test.active("vip");

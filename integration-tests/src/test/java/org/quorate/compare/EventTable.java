@@ -100,6 +100,8 @@ final class EventTable {
                 headline("planned move of nginx, whose agent sleeps a second",
                         "nginx: " + OutageEvents.PLANNED_MOVE,
                         silence),
+                headline("`crm status`, beside `crm_mon -1`", "nginx: " + IdleCost.NAME,
+                        outcome -> outcome.notes().getOrDefault(IdleCost.STATUS, "")),
                 headline("memory per node", "nginx: " + IdleCost.NAME,
                         outcome -> outcome.notes().getOrDefault(IdleCost.MEMORY, "")),
                 headline("idle processor time, share of a core", "nginx: " + IdleCost.NAME,

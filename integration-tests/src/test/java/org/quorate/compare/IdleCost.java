@@ -14,6 +14,7 @@ import org.quorate.crmsh.lab.LabNode;
 final class IdleCost {
 
     static final String NAME = "nothing happens";
+    static final String STATUS = "status";
     static final String MEMORY = "memory";
     static final String PROCESSOR = "processor";
 
@@ -44,6 +45,21 @@ final class IdleCost {
         scene.note(MEMORY, range("%.0f to %.0f MiB", mebibytes));
         scene.note(PROCESSOR, range("%.1f to %.1f %%", percents));
         scene.note("with the monitors", String.format(Locale.ROOT, "%.1f %%", serving));
+        scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
+    }
+
+    /** The median, timed on the node, so that entering it does not count. */
+    private static long statusMillis(EventScene scene, LabNode node) throws IOException {
+        var nanos = NodeScript.run(node, """
+                for _ in $(seq 21); do
+                    began=$(date +%s%N)
+                    "$@" >/dev/null || exit
+                    echo $(($(date +%s%N) - began))
+                    sleep 0.2
+                done
+                """, scene.cluster().stack().statusCommand(node).toArray(String[]::new))
+                .lines().map(Long::valueOf).sorted().toList();
+        return Duration.ofNanos(nanos.get(nanos.size() / 2)).toMillis();
     }
 
     /** The time that everything on each node has used so far. It is read from outside, to add none. */

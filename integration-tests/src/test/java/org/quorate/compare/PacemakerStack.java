@@ -99,6 +99,11 @@ final class PacemakerStack implements Stack {
     }
 
     @Override
+    public List<String> statusCommand(LabNode node) {
+        return List.of("env", "/usr/sbin/crm_mon", "-1");
+    }
+
+    @Override
     public Optional<String> dc(LabNode node) throws IOException {
         var output = node.exec("crmadmin", "--quiet", "--dc_lookup", "--timeout", "1s");
         return Optional.of(output.text().strip()).filter(name -> output.succeeded() && !name.isEmpty());

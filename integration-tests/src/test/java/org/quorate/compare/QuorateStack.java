@@ -51,6 +51,12 @@ final class QuorateStack implements Stack {
     }
 
     @Override
+    public List<String> statusCommand(LabNode node) {
+        return List.of("env", "QUORATE_SETTINGS=" + cluster.folder(node).resolve("quorated.conf"),
+                cluster.home().resolve("bin/crm").toString(), "status");
+    }
+
+    @Override
     public Optional<String> dc(LabNode node) {
         return Optional.of(view(node).dc()).filter(name -> !name.isEmpty());
     }

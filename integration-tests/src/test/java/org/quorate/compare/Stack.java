@@ -57,6 +57,9 @@ public sealed interface Stack permits QuorateStack, PacemakerStack {
     /** Runs the product's {@code crm}, for at most a minute. */
     Output crm(LabNode node, String... words) throws IOException;
 
+    /** The quickest command that prints the whole status. */
+    List<String> statusCommand(LabNode node);
+
     /** The DC as that node sees it. */
     Optional<String> dc(LabNode node) throws IOException;
 

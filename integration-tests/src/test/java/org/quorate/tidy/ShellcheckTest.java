@@ -11,7 +11,8 @@ class ShellcheckTest {
 
     private static final String SCRIPTS = "verify bin/package packaging/*.sh "
             + "packaging/src/package/package-hook packaging/src/dist/bin/link-pacemaker-commands "
-            + "packaging/src/dist/lib/* integration-tests/src/test/resources/org/quorate/clients/*.sh"
+            + "packaging/src/dist/lib/*.sh packaging/src/dist/lib/pcs "
+            + "integration-tests/src/test/resources/org/quorate/clients/*.sh"
             + " integration-tests/src/test/resources/org/quorate/cluster/own-folders.sh"
             + " resource-agents/alerts/*";
 

@@ -37,6 +37,11 @@ record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoC
         }
     }
 
+    void useDefaultDetection() throws IOException {
+        crm("-w configure property failure-detection=1s");
+        crm("-w configure unset property failure-detection");
+    }
+
     /** Configures an alert that each node writes to a file of its own. */
     void noteAlerts() throws IOException {
         for (var node : test.lab().nodes()) {

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
@@ -115,7 +117,9 @@ class WatchingIT {
             assertRefused(asNobody("bin/crm", "status"), "has no right");
             cluster.crm("configure acl_target nobody watcher");
 
-            assertThat(asNobody("bin/crm", "status").text()).contains("vip").doesNotContain("UNSAFE");
+            cluster.crm("node attribute n1 set password geheim-0815");
+            assertThat(asNobody("bin/crm", "status").text()).contains("vip", "password=")
+                    .doesNotContain("UNSAFE", "geheim");
             assertThat(asNobody("lib/helpers/cibadmin", "-Q").text()).contains("passwd")
                     .doesNotContain("geheim");
             assertRefused(asNobody("bin/crm", "resource", "stop", "web"), "has the right read");
@@ -150,6 +154,27 @@ class WatchingIT {
         cluster.awaitAlert(List.of(first), "quorum 0 quorum is back");
         test.mend();
         cluster.crm("configure delete note");
+    }
+
+    /** No JVM would start with that option. An option of crm, on the other hand, always starts one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            LC_ALL=C.UTF-8      | status
+            LC_ALL=C COLUMNS=44 | status
+            LC_ALL=C            | status simple
+            LC_ALL=C.UTF-8      | status nagios
+            """)
+    void aPollStartsNoJvmAndPrintsWhatTheShellWould(String variables, String words) {
+        var crm = "QUORATE_SETTINGS=" + test.cluster().folder(first).resolve("quorated.conf") + " "
+                + variables
+                + " " + ClusterUnderTest.HOME.resolve("bin/crm");
+
+        test.await("both print the same within one second", ClusterUnderTest.RECOVERY, () -> {
+            var shell = first.exec("sh", "-c", crm + " --no " + words);
+            var poll = first.exec("sh", "-c", "QUORATE_JAVA_OPTS=-XX:+NoSuchOption " + crm + " " + words);
+            return poll.text().contains("3 of 3 nodes") && poll.text().equals(shell.text())
+                    && poll.exit() == shell.exit();
+        });
     }
 
     @Test

@@ -1,7 +1,5 @@
 package org.quorate.watching;
 
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -10,11 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -22,11 +21,9 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 
-/** Runs Prometheus and each drill on a cluster, and writes the figures to target/watching. */
+/** Runs Prometheus, a flood and large scrapes on a cluster, and writes the figures to target/watching. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class WatchingTrial {
-
-    private static final int DRILLS = 5;
 
     @Test
     void prometheusFiresTheShippedRules() throws IOException {
@@ -95,46 +92,12 @@ class WatchingTrial {
     }
 
     @Test
-    void setsEachDrillBesideItsForecast() throws IOException {
-        try (var cluster = WatchedCluster.start()) {
-            var test = cluster.test();
-            var token = cluster.grant("driller", "admin");
-            cluster.crm("configure primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3");
-            cluster.crm("configure primitive pdu stonith:fence_lab params pcmk_host_list=n1,n2,n3");
-            cluster.crm("configure fencing_topology n1: ipmi,pdu n2: ipmi,pdu n3: ipmi,pdu");
-            useDefaultDetection(cluster);
-            assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
-                    .contains("has not fenced");
-            var lines = new StringBuilder("drill     forecast, measured (ms)\n");
-            for (var mishap : List.of("service", "silence", "daemon", "fence")) {
-                lines.append(String.format(Locale.ROOT, "%-9s", mishap));
-                for (int run = 0; run < DRILLS; run++) {
-                    var report = drill(cluster, token, mishap);
-                    lines.append(String.format(Locale.ROOT, " %5d %5d  ",
-                            report.field("forecast").duration().toMillis(),
-                            report.field("outage").duration().toMillis()));
-                }
-                lines.append('\n');
-            }
-            assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(DRILLS);
-            assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
-                    .contains("ipmi: fenced", "pdu: fenced");
-            Files.writeString(WatchedCluster.result("drills.txt"), lines);
-        }
-    }
-
-    private static void useDefaultDetection(WatchedCluster cluster) throws IOException {
-        cluster.crm("-w configure property failure-detection=1s");
-        cluster.crm("-w configure unset property failure-detection");
-    }
-
-    @Test
     void aFloodCostsNoLeaseAndLocksOutNoOperator() throws IOException {
         try (var cluster = WatchedCluster.start()) {
             var test = cluster.test();
             var node = test.node("n1");
             var token = cluster.grant("patient", "read");
-            useDefaultDetection(cluster);
+            cluster.useDefaultDetection();
             long ended = test.cluster().get(node, "/v1/metrics").orElseThrow().whole("leasesEnded");
             for (var url : List.of("https://10.77.0.1:7484/v1/status", "http://10.77.0.1:7485/metrics")) {
                 test.node("n3")
@@ -150,21 +113,6 @@ class WatchingTrial {
             assertThat(test.cluster().get(node, "/v1/metrics").orElseThrow().whole("leasesEnded"))
                     .isEqualTo(ended);
         }
-    }
-
-    private static JsonAt drill(WatchedCluster cluster, String token, String mishap) throws IOException {
-        var test = cluster.test();
-        test.mend();
-        var node = test.active("web");
-        var output = cluster.remotely(token, test.another(node), "drill", mishap,
-                mishap.equals("service") ? "web" : node.name(),
-                "--check", WatchedCluster.SERVICE, "--yes", "--json");
-        assertThat(output.exit()).as(output.text()).isZero();
-        if (mishap.equals("daemon")) {
-            // The lab knows only the daemons that it has started.
-            node.kill9();
-        }
-        return JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));
     }
 
     @Test

@@ -4,8 +4,8 @@ import java.util.List;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.crmsh.commands.status.StatusPage;
 import org.quorate.crmsh.history.TimeWords;
+import org.quorate.display.StatusPage;
 
 /** {@code crm access}: the tokens of the TLS port, and the enforcement of ACLs. */
 record AccessLevel(Session session) implements Level {

@@ -12,6 +12,7 @@ import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.display.Wrapping;
 import org.quorate.language.AgentResolver;
 import org.quorate.language.AgentResolver.Resolution;
 import org.quorate.model.AgentName;

@@ -3,6 +3,8 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.crmsh.commands.Vocabulary.Meaning;
+import org.quorate.display.Paint;
+import org.quorate.display.Wrapping;
 import org.quorate.model.Suggestion;
 
 /** The text of {@code help}. A topic is found like a command, so aliases and abbreviations work. */

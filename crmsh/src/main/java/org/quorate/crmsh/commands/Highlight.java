@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.display.Paint.Tone;
 import org.quorate.model.Printable;
 
 /** Colours printed configuration: keywords, ids, names, scores and comments. XML stays plain. */

@@ -1,11 +1,11 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.status.StatusFailures;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.quorate.display.StatusFailures;
 import org.quorate.model.Problem;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.ResourceLine;

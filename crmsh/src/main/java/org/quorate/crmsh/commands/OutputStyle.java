@@ -2,6 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.quorate.display.Paint;
 
 /** Applies the option {@code output} to text that {@link Paint} has coloured. */
 final class OutputStyle {

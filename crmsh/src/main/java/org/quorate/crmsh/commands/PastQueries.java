@@ -1,7 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.status.StatusView;
-import org.quorate.language.TextDiff;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -18,7 +16,10 @@ import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
+import org.quorate.display.StatusView;
+import org.quorate.display.Viewport;
 import org.quorate.language.Printer;
+import org.quorate.language.TextDiff;
 import org.quorate.language.Token;
 import org.quorate.model.Configuration;
 
@@ -53,7 +54,7 @@ final class PastQueries {
 
     /** The page of {@code crm status}, without colours. */
     static String status(JsonAt status) {
-        return new StatusView(new Screen.Traits(80, false, false, false, false))
+        return new StatusView(Viewport.PLAIN)
                 .render(StatusJson.status(status));
     }
 

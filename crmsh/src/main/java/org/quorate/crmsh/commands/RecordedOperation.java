@@ -1,11 +1,11 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.status.StatusFailures;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cib.Element;
 import org.quorate.codec.Json;
+import org.quorate.display.StatusFailures;
 
 /**
  * The last result of one operation on one node, from the status section of the CIB.

@@ -3,11 +3,12 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.codec.Json;
+import org.quorate.display.StatusFailures;
 import org.quorate.model.Operation;
 import org.quorate.status.Troubles;
 
 /** {@code resource failcount}: shows, sets and resets fail counts. */
-public final class ResourceFailures {
+final class ResourceFailures {
 
     private static final long INFINITY = 1_000_000;
 
@@ -70,11 +71,8 @@ public final class ResourceFailures {
         if (arguments.wantsJson()) {
             session.say("count", Json.of(Math.min(count, INFINITY)));
         } else {
-            session.say("scope=status  name=fail-count-" + arguments.text(0) + " value=" + text(count));
+            session.say("scope=status  name=fail-count-" + arguments.text(0) + " value="
+                    + StatusFailures.count(count));
         }
-    }
-
-    public static String text(long count) {
-        return count >= INFINITY ? "INFINITY" : Long.toString(count);
     }
 }

@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.status.StatusResources;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.ResourceLineJson;
+import org.quorate.display.StatusResources;
 import org.quorate.language.Printer;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;

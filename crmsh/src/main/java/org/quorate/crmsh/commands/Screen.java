@@ -1,6 +1,8 @@
 package org.quorate.crmsh.commands;
 
 import java.util.Optional;
+import org.quorate.display.Paint;
+import org.quorate.display.Viewport;
 
 /** A command's output, and its way to ask the user. */
 public interface Screen {
@@ -45,5 +47,10 @@ public interface Screen {
      * @param isUnicode whether non-ASCII characters can be shown
      */
     record Traits(int width, boolean isTerminal, boolean hasKeyboard, boolean hasColours,
-            boolean isUnicode) {}
+            boolean isUnicode) {
+
+        Viewport viewport() {
+            return new Viewport(width, new Paint(hasColours), isUnicode);
+        }
+    }
 }

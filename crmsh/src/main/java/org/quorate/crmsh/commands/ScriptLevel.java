@@ -9,6 +9,7 @@ import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.wizard.Wizard;
 import org.quorate.crmsh.wizard.Wizards;
+import org.quorate.display.Wrapping;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.language.Parsed;

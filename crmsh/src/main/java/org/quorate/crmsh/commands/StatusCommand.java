@@ -4,16 +4,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.OutlookJson;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.crmsh.commands.status.StatusSections;
-import org.quorate.crmsh.commands.status.StatusView;
+import org.quorate.display.Paint;
+import org.quorate.display.StatusSections;
+import org.quorate.display.StatusView;
 import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.Outlook;
 
 /** {@code crm status}: prints the status once, or after every change with {@code --watch}. */
 final class StatusCommand {
@@ -96,10 +98,10 @@ final class StatusCommand {
         }
     }
 
-    private JsonAt outlook() {
+    private Outlook outlook() {
         return session.api().tryGet("/v1/outlook", OUTLOOK) instanceof CallResult.Done(var outlook)
-                ? outlook
-                : JsonAt.root(Json.nothing());
+                ? OutlookJson.outlook(outlook)
+                : Outlook.NONE;
     }
 
     private String page(ClusterStatus status, Set<String> forms) {
@@ -108,7 +110,8 @@ final class StatusCommand {
         if (forms.contains("simple") || forms.contains("quiet")) {
             return sections.oneLine();
         }
-        var lines = new ArrayList<>(List.of(new StatusView(traits).render(status, forms, outlook())));
+        var lines = new ArrayList<>(
+                List.of(new StatusView(traits.viewport()).render(status, forms, outlook())));
         boolean isFull = forms.contains("full") || forms.contains("verbose");
         if (isFull || forms.contains("detail")) {
             lines.addAll(sections.nodeAttributes());

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.quorate.codec.HistoryJson;
 import org.quorate.codec.JsonAt;
+import org.quorate.display.Seconds;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;

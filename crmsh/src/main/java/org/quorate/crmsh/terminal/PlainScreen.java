@@ -14,13 +14,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.crmsh.commands.Screen;
+import org.quorate.display.Viewport;
 import org.quorate.model.Printable;
 
 /** A screen on plain standard output and error, without a terminal library. */
 final class PlainScreen implements Screen, AutoCloseable {
-
-    private static final int WIDTH = 80;
-    private static final int NARROWEST = 20;
 
     private final Map<String, String> environment;
     private final Charset charset;
@@ -81,15 +79,9 @@ final class PlainScreen implements Screen, AutoCloseable {
             case AUTO -> isTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty()
                     && !environment.getOrDefault("TERM", "dumb").equals("dumb");
         };
-        return new Traits(width(), isTerminal, isKeyboard(), hasColours,
+        int width = Viewport.widthOf(environment.getOrDefault("COLUMNS", ""));
+        return new Traits(width, isTerminal, isKeyboard(), hasColours,
                 charset.equals(StandardCharsets.UTF_8) && !Boolean.getBoolean("quorate.ascii"));
-    }
-
-    private int width() {
-        var columns = environment.getOrDefault("COLUMNS", "");
-        boolean isNumber = !columns.isEmpty() && columns.length() < 5
-                && columns.chars().allMatch(Character::isDigit);
-        return isNumber ? Math.max(NARROWEST, Integer.parseInt(columns)) : WIDTH;
     }
 
     /** Whether somebody can type here: standard input and output are terminals. */

@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.status.StatusView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -8,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
+import org.quorate.display.StatusView;
 
 /** Compares rendered status pages with their expected text. */
 class StatusViewTest {
@@ -45,7 +45,7 @@ class StatusViewTest {
     }
 
     private static String page(Screen.Traits traits, String status) {
-        return new StatusView(traits)
+        return new StatusView(traits.viewport())
                 .render(StatusJson.status(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8)))));
     }
 

@@ -10,7 +10,7 @@ import org.quorate.crmsh.commands.CommandOptions;
 import org.quorate.crmsh.commands.Refusal;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.ShellOptions;
-import org.quorate.crmsh.history.Seconds;
+import org.quorate.display.Seconds;
 import org.quorate.model.EnumWords;
 import org.quorate.state.Mishap;
 import org.quorate.status.ClusterStatus;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.history.Seconds;
+import org.quorate.display.Seconds;
 
 /**
  * What a drill has measured, beside its forecast.

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Paint;
-import org.quorate.crmsh.commands.Paint.Tone;
-import org.quorate.crmsh.commands.Wrapping;
-import org.quorate.crmsh.history.Seconds;
+import org.quorate.display.Paint;
+import org.quorate.display.Paint.Tone;
+import org.quorate.display.Seconds;
+import org.quorate.display.Wrapping;
 import org.quorate.model.Printable;
 
 /** The reply to {@code /v1/survive} as text. Losses with the same outcome share a row. */

@@ -1,13 +1,13 @@
-package org.quorate.crmsh.commands.status;
+package org.quorate.display;
 
-import org.quorate.crmsh.commands.Paint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Matcher;
 import org.quorate.agent.ExitCode;
-import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.display.Paint.Tone;
 import org.quorate.model.EnumWords;
+import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
 import org.quorate.status.ResourceLine;
 import org.quorate.status.Troubles;
@@ -90,5 +90,10 @@ public record StatusFailures(StatusPage page, Paint paint) {
         } catch (NumberFormatException e) {
             return key;
         }
+    }
+
+    /** A fail count as Pacemaker prints it. */
+    public static String count(long count) {
+        return count >= Failures.INFINITY ? "INFINITY" : Long.toString(count);
     }
 }

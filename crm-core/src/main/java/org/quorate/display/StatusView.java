@@ -1,19 +1,15 @@
-package org.quorate.crmsh.commands.status;
+package org.quorate.display;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.commands.Paint;
-import org.quorate.crmsh.commands.Paint.Tone;
-import org.quorate.crmsh.commands.Screen;
-import org.quorate.crmsh.history.Seconds;
+import org.quorate.display.Paint.Tone;
 import org.quorate.model.EnumWords;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
+import org.quorate.status.Outlook;
 import org.quorate.status.TransitionStatus;
 
 /** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
@@ -22,21 +18,21 @@ public final class StatusView {
     private final Paint paint;
     private final StatusPage page;
 
-    public StatusView(Screen.Traits traits) {
-        this.paint = new Paint(traits.hasColours());
-        this.page = new StatusPage(traits, paint);
+    public StatusView(Viewport viewport) {
+        this.paint = viewport.paint();
+        this.page = new StatusPage(viewport);
     }
 
     public String render(ClusterStatus status) {
-        return render(status, Set.of(), JsonAt.root(Json.nothing()));
+        return render(status, Set.of(), Outlook.NONE);
     }
 
-    /** Renders the page.
+    /**
+     * Renders the page.
      *
      * @param forms the words after {@code status}
-     * @param outlook the reply to {@code /v1/outlook}; empty for the past, and from an older daemon
      */
-    public String render(ClusterStatus status, Set<String> forms, JsonAt outlook) {
+    public String render(ClusterStatus status, Set<String> forms, Outlook outlook) {
         page.asOf(status.source().at());
         if (!forms.contains("noheaders")) {
             head(status);
@@ -55,9 +51,9 @@ public final class StatusView {
     }
 
     /** What a tired person needs first. */
-    private void verdict(ClusterStatus status, JsonAt outlook) {
+    private void verdict(ClusterStatus status, Outlook outlook) {
         var assessment = Assessment.of(status);
-        var oneMore = outlook.text("oneMoreLoss", "");
+        var oneMore = outlook.oneMoreLoss();
         if (assessment.level() == Assessment.Level.OK) {
             page.wrapped("", ("Healthy. " + oneMore).strip(),
                     oneMore.startsWith("The loss") ? Tone.WARNING : Tone.GOOD);
@@ -65,10 +61,10 @@ public final class StatusView {
             var tone = assessment.level() == Assessment.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
             page.wrapped(assessment.level() + ": ", assessment.summary() + ". " + oneMore, tone);
         }
-        outlook.maybe("lastFailover").ifPresent(last -> page.wrapped("Last failover: ",
-                page.ago(last.field("at").instant()) + " ago, " + last.text("cause") + "; "
-                        + Seconds.text(last.field("outage").duration())
-                        + " without service. See: crm history incident " + last.whole("incident"),
+        outlook.lastFailover().ifPresent(last -> page.wrapped("Last failover: ",
+                page.ago(last.at()) + " ago, " + last.cause() + "; "
+                        + Seconds.text(last.outage())
+                        + " without service. See: crm history incident " + last.incident(),
                 Tone.QUIET));
     }
 

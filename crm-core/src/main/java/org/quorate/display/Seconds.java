@@ -1,4 +1,4 @@
-package org.quorate.crmsh.history;
+package org.quorate.display;
 
 import java.time.Duration;
 import java.util.Locale;

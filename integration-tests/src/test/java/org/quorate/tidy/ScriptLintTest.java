@@ -8,11 +8,12 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lints the scripts of the page, and checks their types. */
-class PageLintTest {
+/** Lints the page's scripts and the launchers' Perl, and checks the page's types. */
+class ScriptLintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
+            "perlcritic --quiet packaging/src/dist/lib/*.pl",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})
     void findsNothing(String command) throws IOException, InterruptedException {

@@ -1,13 +1,10 @@
-package org.quorate.crmsh.commands.status;
+package org.quorate.display;
 
-import org.quorate.crmsh.commands.Wrapping;
-import org.quorate.crmsh.commands.Screen;
-import org.quorate.crmsh.commands.Paint;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.display.Paint.Tone;
 
 /** Collects the lines of one status page, and fits text and symbols to the screen. */
 public final class StatusPage {
@@ -25,10 +22,10 @@ public final class StatusPage {
     private final List<String> lines = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
-    StatusPage(Screen.Traits traits, Paint paint) {
-        this.paint = paint;
-        this.isUnicode = traits.isUnicode();
-        this.width = Math.min(WIDEST, traits.width());
+    StatusPage(Viewport viewport) {
+        this.paint = viewport.paint();
+        this.isUnicode = viewport.isUnicode();
+        this.width = Math.min(WIDEST, viewport.width());
     }
 
     /** Sets the time from which {@link #ago} counts. */

@@ -1,4 +1,4 @@
-package org.quorate.crmsh.commands;
+package org.quorate.display;
 
 import org.quorate.model.Printable;
 
@@ -17,7 +17,7 @@ public record Paint(boolean isOn) {
             this.code = code;
         }
 
-        String around(String text) {
+        public String around(String text) {
             return "\u001b[" + code + "m" + text + "\u001b[0m";
         }
     }

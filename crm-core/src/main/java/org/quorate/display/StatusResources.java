@@ -1,6 +1,5 @@
-package org.quorate.crmsh.commands.status;
+package org.quorate.display;
 
-import org.quorate.crmsh.commands.Paint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -9,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.commands.Paint.Tone;
+import org.quorate.display.Paint.Tone;
 import org.quorate.status.ResourceLine;
 
 /** Renders the resource list of the status page. */

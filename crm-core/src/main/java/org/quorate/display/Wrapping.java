@@ -1,4 +1,4 @@
-package org.quorate.crmsh.commands;
+package org.quorate.display;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,7 +38,7 @@ public final class Wrapping {
     }
 
     /** Lays out words in as many columns as fit, top to bottom. */
-    static List<String> columns(Collection<String> words, int width) {
+    public static List<String> columns(Collection<String> words, int width) {
         var all = List.copyOf(words);
         int widest = all.stream().mapToInt(String::length).max().orElse(0) + 2;
         int across = Math.max(1, width / widest);

@@ -1,12 +1,10 @@
-package org.quorate.crmsh.commands.status;
+package org.quorate.display;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.commands.Paint;
-import org.quorate.crmsh.commands.ResourceFailures;
 import org.quorate.model.Printable;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
@@ -57,7 +55,7 @@ public record StatusSections(ClusterStatus status, Paint paint) {
         }
         return section("Fail counts",
                 counts.entrySet().stream().filter(entry -> entry.getValue() > 0).map(
-                        entry -> entry.getKey() + ": fail-count=" + ResourceFailures.text(entry.getValue()))
+                        entry -> entry.getKey() + ": fail-count=" + StatusFailures.count(entry.getValue()))
                         .toList());
     }
 

@@ -1,0 +1,19 @@
+package org.quorate.status;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What one more loss would do, and what the last one did.
+ *
+ * @param oneMoreLoss a sentence; empty while the cluster is busy
+ */
+public record Outlook(String oneMoreLoss, Optional<LastFailover> lastFailover) {
+
+    /** For the past, and from an older daemon. */
+    public static final Outlook NONE = new Outlook("", Optional.empty());
+
+    /** The newest incident that interrupted a service. */
+    public record LastFailover(long incident, Instant at, String cause, Duration outage) {}
+}

@@ -1,0 +1,52 @@
+package org.quorate.watching;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.lab.Output;
+
+/** The drills of one example beside their forecasts, as rows in target/watching. Not thread-safe. */
+public final class DrillFigures {
+
+    private static final int RUNS = 3;
+
+    private final String example;
+    private final List<String> rows = new ArrayList<>();
+
+    /** Runs {@code crm drill --json} on a whole cluster. */
+    @FunctionalInterface
+    public interface OneDrill {
+
+        Output run() throws IOException;
+    }
+
+    public DrillFigures(String example) {
+        this.example = example;
+    }
+
+    /** Adds a row: the medians of forecast and outage in ms, then each run's. */
+    public void measure(String mishap, OneDrill drill) throws IOException {
+        var forecasts = new ArrayList<Long>();
+        var outages = new ArrayList<Long>();
+        for (int run = 0; run < RUNS; run++) {
+            var output = drill.run();
+            assertThat(output.exit()).as("%s, %s: %s", example, mishap, output.text()).isZero();
+            var report = JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));
+            forecasts.add(report.field("forecast").duration().toMillis());
+            outages.add(report.field("outage").duration().toMillis());
+        }
+        rows.add("%-18s %-8s forecast %5d  measured %5d  %s %s".formatted(example, mishap, median(forecasts),
+                median(outages), forecasts, outages));
+        Files.write(WatchedCluster.result("drills-" + example + ".txt"), rows);
+    }
+
+    private static long median(List<Long> values) {
+        return values.stream().sorted().toList().get(values.size() / 2);
+    }
+}
