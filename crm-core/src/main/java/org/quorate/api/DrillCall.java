@@ -2,6 +2,8 @@ package org.quorate.api;
 
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,6 +20,7 @@ import org.quorate.model.Role;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
 import org.quorate.state.NodeStatus;
+import org.quorate.status.ResourceLine.Place;
 
 /** Plans a drill, and begins it. It refuses one that a service would not come back from. */
 record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
@@ -102,9 +105,16 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
                 .orElseThrow(() -> refusal(name + " does not run, or is not managed"));
     }
 
+    /** Of a clone the promoted instance, or else the one beside most services, such as its address. */
     private static NodeName servingNode(ClusterSnapshot snapshot, ResourceId id) {
-        var places = snapshot.running(id);
-        return new NodeName(places.stream().filter(place -> place.role() == Role.PROMOTED).findFirst()
-                .orElse(places.getFirst()).node());
+        return new NodeName(Collections.max(snapshot.running(id),
+                Comparator.comparing((Place place) -> place.role() == Role.PROMOTED)
+                        .thenComparingLong(place -> servicesOn(snapshot, new NodeName(place.node()))))
+                .node());
+    }
+
+    private static long servicesOn(ClusterSnapshot snapshot, NodeName node) {
+        return snapshot.state().configuration().primitives().stream()
+                .filter(one -> !one.isFenceDevice() && snapshot.isActive(one.id(), node)).count();
     }
 }

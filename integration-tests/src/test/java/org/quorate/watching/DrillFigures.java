@@ -12,7 +12,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.Output;
 
 /** The drills of one example beside their forecasts, as rows in target/watching. Not thread-safe. */
-public final class DrillFigures {
+final class DrillFigures {
 
     private static final int RUNS = 3;
 
@@ -21,17 +21,17 @@ public final class DrillFigures {
 
     /** Runs {@code crm drill --json} on a whole cluster. */
     @FunctionalInterface
-    public interface OneDrill {
+    interface OneDrill {
 
         Output run() throws IOException;
     }
 
-    public DrillFigures(String example) {
+    DrillFigures(String example) {
         this.example = example;
     }
 
     /** Adds a row: the medians of forecast and outage in ms, then each run's. */
-    public void measure(String mishap, OneDrill drill) throws IOException {
+    void measure(String mishap, OneDrill drill) throws IOException {
         var forecasts = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
         for (int run = 0; run < RUNS; run++) {

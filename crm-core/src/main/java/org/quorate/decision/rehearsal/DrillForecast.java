@@ -40,7 +40,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
                 .map(last -> last.getValue().took()).findFirst();
         return MonitorFailure.of(state, resource, node, "drill", survival.now())
                 .map(failure -> of(
-                        survival.afterCommand(failure, REACTION.plus(monitor.orElse(Duration.ZERO))),
+                        survival.afterCommand(failure, REACTION.plus(monitor.orElse(Duration.ZERO)), node),
                         _ -> Duration.ZERO));
     }
 
@@ -52,7 +52,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
             // A node that is fenced on request gets no grace, and nobody needs to notice.
             var order = new Command.SetAttributes("drill", node, new TreeMap<>(Map.of("terminate", "true")),
                     survival.now());
-            return of(survival.afterCommand(order, Duration.ZERO), _ -> Duration.ZERO);
+            return of(survival.afterCommand(order, Duration.ZERO, node), _ -> Duration.ZERO);
         }
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.

@@ -50,6 +50,13 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
                 }).toList();
     }
 
+    /** For the clients of one node. They wait for its instance of a clone, although the others serve on. */
+    Fate seenAt(NodeName node, ClusterState before, List<Timed> timeline) {
+        return back.isEmpty() && nodes.contains(node)
+                ? new Fate(service, nodes, back(before, service, timeline, List.of(node)), why)
+                : this;
+    }
+
     /**
      * A group serves with those members that run now. One instance of a clone is enough, if it is promoted
      * where it can be.

@@ -157,14 +157,14 @@ public final class Survival {
                 .orElse("no node may run it");
     }
 
-    /** Plays a command that the cluster hears of at once. */
-    List<Fate> afterCommand(Command command, Duration noticed) {
+    /** Plays a command that the cluster hears of at once, as the clients of that node would see it. */
+    List<Fate> afterCommand(Command command, Duration noticed, NodeName node) {
         var rehearsal = new Rehearsal(state, now, List.of());
         rehearsal.apply(command);
         new Suppositions(rehearsal, atSetUp).play(List.of());
-        return Fate.of(state, rehearsal,
-                new Timeline(state, recorded).of(rehearsal, noticed, _ -> Duration.ZERO),
-                service -> why(rehearsal, service));
+        var timeline = new Timeline(state, recorded).of(rehearsal, noticed, _ -> Duration.ZERO);
+        return Fate.of(state, rehearsal, timeline, service -> why(rehearsal, service)).stream()
+                .map(fate -> fate.seenAt(node, state, timeline)).toList();
     }
 
     ClusterState state() {

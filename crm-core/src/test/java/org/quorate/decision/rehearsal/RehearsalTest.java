@@ -178,6 +178,22 @@ class RehearsalTest {
     }
 
     @Test
+    void theClientsOfAKilledInstanceWaitForItsRestart() {
+        var rehearsal = new Rehearsal(running(3), NOON, List.of());
+        rehearsal.apply(new Command.EditConfiguration("clone", NOON, Story.ORIGIN, "", -1, CrmLanguage
+                .parse("primitive web ocf:quorate:Dummy op monitor interval=1s\nclone webs web",
+                        AgentKnowledge.NONE)
+                .edits()));
+        rehearsal.settle();
+        var survival = new Survival(rehearsal.state(), NOON, voters(3), _ -> Optional.empty());
+
+        var outages = DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages();
+
+        assertThat(outages).containsOnlyKeys(r("webs"));
+        assertThat(outages.get(r("webs"))).isPositive();
+    }
+
+    @Test
     void aFencingLevelFailsWithAnyOfItsDevices() {
         var second = primitive("second", "stonith:fence_ipmilan", Map.of(), Map.of());
         var rehearsal = new Rehearsal(running(3, DISK, DEVICE, second), NOON, List.of());

@@ -201,8 +201,7 @@ public final class MysqlDrbd implements Service {
                 .contains("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate ");
     }
 
-    /** The command that logs in to the database. */
-    public static List<String> client() {
+    private static List<String> client() {
         return List.of("mariadb", "--no-defaults", "--host=" + ADDRESS, "--user=" + ACCOUNT,
                 "--password=" + ACCOUNT, "--connect-timeout=1", "--batch", "--skip-column-names",
                 "--database=shop");

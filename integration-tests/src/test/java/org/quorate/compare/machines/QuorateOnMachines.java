@@ -10,7 +10,6 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
-import org.quorate.crmsh.lab.Output;
 
 /** This checkout's distribution. Commands and queries go to the arbiter, where they are quick. */
 final class QuorateOnMachines implements MachineStack {
@@ -45,12 +44,6 @@ final class QuorateOnMachines implements MachineStack {
     @Override
     public void setProperty(String name, String value) throws IOException {
         crm("configure", "property", name + "=" + value);
-    }
-
-    /** The check logs in, because MariaDB blocks a host that only connects. */
-    Output drill(String mishap, String target) throws IOException {
-        return cluster.crm(arbiter, "drill", mishap, target, "--yes", "--json", "--check",
-                "timeout 1 " + String.join(" ", MysqlDrbd.client()) + " --execute='select 1'");
     }
 
     private void crm(String... words) throws IOException {
