@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.ExampleTexts;
 import org.quorate.crmsh.lab.Output;
 
@@ -24,10 +25,19 @@ class DrillsTrial {
             fencing_topology n1: ipmi,pdu n2: ipmi,pdu n3: ipmi,pdu
             """;
 
-    /** The resources that a client needs, and how it asks them. */
-    private record Entrance(String server, String address, String url) {}
+    /**
+     * The resources that a client needs, and how it asks them.
+     *
+     * @param homes the nodes that resources return to some time after a drill
+     */
+    private record Entrance(String server, String address, String url, Map<String, String> homes) {
 
-    private static final Entrance WEB = new Entrance("web", "vip", WatchedCluster.SERVICE);
+        Entrance(String server, String address) {
+            this(server, address, WatchedCluster.SERVICE, Map.of());
+        }
+    }
+
+    private static final Entrance WEB = new Entrance("web", "vip");
 
     @Test
     void webVip() throws IOException {
@@ -42,17 +52,17 @@ class DrillsTrial {
     @Test
     void crossedAddresses() throws IOException {
         measure("crossed-addresses", ExampleTexts.of("crossed-addresses", Map.of()),
-                new Entrance("web", "vip1", "http://10.77.0.101/"));
+                new Entrance("web", "vip1", "http://10.77.0.101/", Map.of("vip1", "n1", "vip2", "n2")));
     }
 
     @Test
     void haproxy() throws IOException {
-        measure("haproxy", ExampleTexts.haproxy(), new Entrance("haproxy", "vip", WEB.url()));
+        measure("haproxy", ExampleTexts.haproxy(), new Entrance("haproxy", "vip"));
     }
 
     @Test
     void alibabaVpc(@TempDir Path cloud) throws IOException {
-        measure("alibaba-vpc", ExampleTexts.alibabaVpc(cloud), new Entrance("web", "address", WEB.url()));
+        measure("alibaba-vpc", ExampleTexts.alibabaVpc(cloud), new Entrance("web", "address"));
     }
 
     @Test
@@ -87,6 +97,8 @@ class DrillsTrial {
             throws IOException {
         var test = cluster.test();
         test.mend();
+        test.awaitView("all is at home", ClusterUnderTest.RECOVERY, view -> view.isSettled()
+                && view.places().entrySet().containsAll(entrance.homes().entrySet()));
         var node = test.active(entrance.address());
         var output = cluster.remotely(token, test.another(node), "drill", mishap,
                 mishap.equals("service") ? entrance.server() : node.name(), "--check", entrance.url(),
