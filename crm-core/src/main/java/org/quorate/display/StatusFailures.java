@@ -15,8 +15,6 @@ import org.quorate.status.Troubles;
 /** Renders the warnings and failed operations of the status page. */
 public record StatusFailures(StatusPage page, Paint paint) {
 
-    private static final int INFINITE = 1_000_000;
-
     void render(List<ResourceLine> resources) {
         warnings(resources);
         failures(resources);
@@ -72,7 +70,7 @@ public record StatusFailures(StatusPage page, Paint paint) {
         var text = new StringBuilder(failed(failure));
         long count = failure.count();
         if (count > 1) {
-            text.append(" (").append(count >= INFINITE ? "for good" : count + " times").append(')');
+            text.append(" (").append(count >= Failures.INFINITY ? "for good" : count + " times").append(')');
         }
         failure.last().ifPresent(last -> text.append(", ").append(page.ago(last.at())).append(" ago"));
         page.wrapped("  " + page.mark('x') + " " + resource + ": ", text.toString(), Tone.BAD);

@@ -14,7 +14,7 @@ import org.quorate.crmsh.lab.Output;
 /** The drills of one example beside their forecasts, as rows in target/watching. Not thread-safe. */
 final class DrillFigures {
 
-    private static final int RUNS = 3;
+    static final int RUNS = 5;
 
     private final String example;
     private final List<String> rows = new ArrayList<>();

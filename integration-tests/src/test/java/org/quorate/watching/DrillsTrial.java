@@ -88,6 +88,7 @@ class DrillsTrial {
                 figures.measure(mishap, () -> drill(cluster, token, mishap, entrance));
             }
 
+            assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(DrillFigures.RUNS);
             assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
                     .contains("ipmi: fenced", "pdu: fenced");
         }
