@@ -129,6 +129,7 @@ final class Effects {
             }
             case NodeEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
             case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
+            case NodeEffect.Postpone postpone -> parts.isolator().postpone(postpone);
             case NodeEffect.Instruct(var changed) -> instruct(changed);
             case NodeEffect.Pause(var resource) -> parts.executor().pauses().pause(resource.value(),
                     isCertain -> parts.inbox().accept(new NodeEvent.Paused(resource, isCertain)));

@@ -37,6 +37,8 @@ final class Isolator {
     /** The isolator uses negative tickets, and actions use positive ones. */
     private final AtomicLong lastTicket = new AtomicLong();
     private final ConcurrentMap<Long, CompletableFuture<AgentOutcome>> stops = new ConcurrentHashMap<>();
+    /** The later deadlines of the resources that are being released. */
+    private final ConcurrentMap<String, Long> postponed = new ConcurrentHashMap<>();
 
     private enum Ending {
         SUCCEEDED, FAILED, LATE
@@ -50,8 +52,13 @@ final class Isolator {
 
     void isolate(NodeEffect.Isolate isolate) {
         for (var calls : isolate.chains()) {
+            calls.forEach(call -> postponed.remove(call.resource()));
             Thread.ofVirtual().name("isolate").start(new Chain(calls, isolate.deadlineBootNanos())::run);
         }
+    }
+
+    void postpone(NodeEffect.Postpone postpone) {
+        postponed.put(postpone.resource().value(), postpone.deadlineBootNanos());
     }
 
     /** Kills a resource whose agent cannot be called. */
@@ -93,12 +100,13 @@ final class Isolator {
         void run() {
             for (int i = 0; i < calls.size(); i++) {
                 var call = calls.get(i);
-                var ending = perform(call);
+                var rest = calls.subList(i, calls.size());
+                var ending = perform(rest);
                 if (ending == Ending.LATE) {
                     // Other nodes take over soon. The agents still get to remove what killing leaves behind.
-                    kill(calls.subList(i, calls.size()));
+                    kill(rest);
                     deadline = Hold.NEVER;
-                    ending = perform(call);
+                    ending = perform(rest);
                 }
                 if (i + 1 == calls.size() || !calls.get(i + 1).resource().equals(call.resource())) {
                     finish(call, ending);
@@ -137,26 +145,43 @@ final class Isolator {
             });
         }
 
-        /** Without a deadline, the timeouts of the call and of those that it queues behind limit the wait. */
-        private Ending perform(AgentCall call) {
-            long left = deadline == Hold.NEVER ? Long.MAX_VALUE : deadline - clock.nanos();
+        /** The time that the resources of these calls have left, in nanoseconds. */
+        private long timeFor(List<AgentCall> rest) {
+            long earliest = rest.stream()
+                    .mapToLong(call -> Math.max(deadline, postponed.getOrDefault(call.resource(), deadline)))
+                    .min().orElseThrow();
+            return earliest == Hold.NEVER ? Long.MAX_VALUE : earliest - clock.nanos();
+        }
+
+        /**
+         * Runs the first of these calls. Without a deadline, its timeout and those of the calls that it queues
+         * behind limit the wait.
+         */
+        private Ending perform(List<AgentCall> rest) {
+            long left = timeFor(rest);
             if (left <= 0) {
                 return Ending.LATE;
             }
             var ticket = lastTicket.decrementAndGet();
             var ended = new CompletableFuture<AgentOutcome>();
             stops.put(ticket, ended);
-            executor.runner().run(ticket, call);
-            try {
-                return ended.get(left, TimeUnit.NANOSECONDS) instanceof AgentOutcome.Exited(var code, _, _)
-                        && code == ExitCode.OK ? Ending.SUCCEEDED : Ending.FAILED;
-            } catch (TimeoutException | ExecutionException e) {
-                executor.runner().cancel(ticket);
-                return Ending.LATE;
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return Ending.FAILED;
+            executor.runner().run(ticket, rest.getFirst());
+            for (; left > 0; left = timeFor(rest)) {
+                try {
+                    return ended.get(left,
+                            TimeUnit.NANOSECONDS) instanceof AgentOutcome.Exited(var code, _, _)
+                            && code == ExitCode.OK ? Ending.SUCCEEDED : Ending.FAILED;
+                } catch (TimeoutException _) {
+                    // The deadline may have been postponed.
+                } catch (ExecutionException _) {
+                    break;
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                    return Ending.FAILED;
+                }
             }
+            executor.runner().cancel(ticket);
+            return Ending.LATE;
         }
     }
 }

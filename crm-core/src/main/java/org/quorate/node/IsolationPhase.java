@@ -173,7 +173,7 @@ final class IsolationPhase {
     private static long deadline(NodeStep step, Hold hold) {
         return hold.stage() == Stage.PAUSED
                 ? Hold.NEVER
-                : hold.at(step.holds().base(), hold.offsets().kill());
+                : hold.killAt(step.holds().base());
     }
 
     static void killed(NodeStep step, ResourceId id) {
@@ -189,7 +189,10 @@ final class IsolationPhase {
         var id = isolated.resource();
         step.holds().of(id).filter(hold -> hold.stage().isEnding()).ifPresent(hold -> {
             step.say("isolated resource=" + id + " how=\"" + isolated.how() + "\"");
-            if (hold.guard() == Guard.WATCHDOG) {
+            if (!hold.isHeldOver() && step.state.phase() instanceof Phase.In) {
+                // It was given back during its stop. Its next hold follows from the state.
+                step.hold(step.holds().without(id));
+            } else if (hold.guard() == Guard.WATCHDOG) {
                 step.hold(step.holds().with(id, hold.in(Stage.RELEASED)));
             } else if (hold.holding() == Holding.PROMOTION
                     && !(step.state.phase() instanceof Phase.Isolating)) {

@@ -78,6 +78,9 @@ public sealed interface NodeEffect {
         }
     }
 
+    /** A resource that is being released has more time. A chain has the earliest deadline of its rest. */
+    record Postpone(ResourceId resource, long deadlineBootNanos) implements NodeEffect {}
+
     /**
      * Release these resources, without waiting for the cluster. The chains run in parallel, and the calls of
      * each chain in order. A promoted resource is demoted first. If a stop has not succeeded by the deadline,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ import org.quorate.agent.Vault;
 import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.model.AgentName;
+import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.Hold;
@@ -31,6 +33,7 @@ import org.quorate.node.isolation.Hold;
 class IsolatorTest {
 
     private final List<NodeEvent> events = new CopyOnWriteArrayList<>();
+    private final AtomicLong now = new AtomicLong();
     private Isolator isolator;
     private Path folder;
     private LocalExecutor executor;
@@ -51,7 +54,7 @@ class IsolatorTest {
                         ExecutorSettings.Tracking.MARKS),
                 Vault.NONE,
                 new LocalExecutor.Reports(result -> isolator.stopEnded(result), _ -> {}, (_, _) -> {}));
-        isolator = new Isolator(executor, () -> 0, events::add);
+        isolator = new Isolator(executor, now::get, events::add);
     }
 
     @AfterEach
@@ -82,11 +85,26 @@ class IsolatorTest {
     void atTheDeadlineAllAreKilledAtOnceAndTheirStopsStillRun() throws IOException {
         isolate(Duration.ofMillis(100).toNanos(), stop("web", "until [ -e go ]; do sleep 0.02; done"),
                 stop("route", ":"));
+        isolator.postpone(new NodeEffect.Postpone(new ResourceId("web"), Hold.NEVER));
+        now.set(Duration.ofMillis(100).toNanos());
 
         assertThat(awaitEvents(2)).containsExactlyInAnyOrder("late web", "late route");
         Files.createFile(folder.resolve("go"));
         assertThat(awaitEvents(4)).endsWith("web killed", "route killed");
         assertThat(folder.resolve("stopped")).hasContent("web\nroute");
+    }
+
+    @Test
+    void aPostponedStopOutlastsItsFirstDeadline() throws IOException {
+        long first = Duration.ofMillis(1).toNanos();
+        isolate(first, stop("web", "touch begun; until [ -e go ]; do sleep 0.02; done"));
+        isolator.postpone(new NodeEffect.Postpone(new ResourceId("web"), Duration.ofMinutes(1).toNanos()));
+        now.set(2 * first);
+        await().until(() -> Files.exists(folder.resolve("begun")));
+
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(awaitEvents(1)).containsExactly("web stopped");
     }
 
     @Test

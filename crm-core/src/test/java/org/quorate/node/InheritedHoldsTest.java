@@ -93,6 +93,34 @@ class InheritedHoldsTest {
         assertThat(node.stage("db")).isEqualTo(Hold.Stage.RELEASING);
     }
 
+    /** Once n2 has stopped it, a takeover counts from the new lease. */
+    @Test
+    void aStopThatHasBegunGetsMoreTimeWhenNoOtherNodeMayClaim() {
+        var node = restarted(OneNode.START + OneNode.GUARDED + 2 * STEP);
+        node.story.adopt(fresh(start("n2", 1, "db")));
+        node.story.adopt(carried(node.story.action(1)), fresh(probe("n1", 2, "db")));
+        node.observeState();
+        node.ended(2, ExitCode.OK);
+        node.commit();
+        node.live(Duration.ofNanos(5 * STEP));
+        long first = node.all(NodeEffect.Isolate.class).getFirst().deadlineBootNanos();
+
+        node.story.ended(1, 1);
+        node.story.adopt(fresh(Story.stop("n2", 1, "db")));
+        node.observeState();
+        assertThat(node.all(NodeEffect.Postpone.class)).isEmpty();
+
+        node.story.ended(1, 0);
+        node.observeState();
+        assertThat(node.effects.getFirst()).isInstanceOf(NodeEffect.Instruct.class);
+        assertThat(node.all(NodeEffect.Postpone.class)).singleElement()
+                .matches(later -> later.deadlineBootNanos() > first
+                        && later.deadlineBootNanos() < node.guard("db"));
+
+        node.isolated("db");
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.RUNNING);
+    }
+
     @Test
     void anotherResourceStartsWithoutWaitingForTheProbe() {
         var node = restarted(MINUTE);

@@ -233,6 +233,7 @@ final class TinyNode {
                 cluster.at(when, () -> alive(mine, () -> local(new NodeEvent.Woken())));
             case NodeEffect.Pause _,NodeEffect.Resume _,NodeEffect.Kill _,NodeEffect.Examine _ ->
                 throw new AssertionError("not without graces: " + effect);
+            case NodeEffect.Postpone _ -> throw new AssertionError("no stop is that slow here: " + effect);
             case NodeEffect.Decide _ -> throw new AssertionError("not without graces: " + effect);
             case NodeEffect.Announce(var resource) -> said.add("announces " + resource);
             case NodeEffect.Exit _ -> isUp = false;

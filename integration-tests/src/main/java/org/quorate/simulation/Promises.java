@@ -196,6 +196,11 @@ final class Promises {
         return !OtherOwner.isAnyElsewhere(applied, resource, machine.name());
     }
 
+    /** The newest state that the node has applied. */
+    ClusterState applied() {
+        return applied;
+    }
+
     Promise of(ResourceId resource) {
         var known = kept.get(resource);
         return known == null ? Promise.NONE : known.promise;

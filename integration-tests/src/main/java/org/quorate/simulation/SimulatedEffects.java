@@ -89,6 +89,7 @@ final class SimulatedEffects {
             }
             case NodeEffect.Isolate(var chains, var deadline) ->
                 chains.forEach(chain -> isolator.isolate(chain, deadline));
+            case NodeEffect.Postpone(var resource, var deadline) -> isolator.postpone(resource, deadline);
             case NodeEffect.Pause(var resource) -> isolator.pause(resource);
             case NodeEffect.Resume(var starts) ->
                 starts.forEach(start -> isolator.resume(start, this::isTooLate));

@@ -29,6 +29,7 @@ final class SimulatedIsolator {
     private final Executor executor;
     /** Identifies the resume of each resource that no pause has overtaken. */
     private final Map<ResourceId, Object> resumes = new HashMap<>();
+    private final Map<String, Long> postponed = new HashMap<>();
 
     SimulatedIsolator(SimulatedDaemon daemon, Executor executor) {
         this.daemon = daemon;
@@ -99,15 +100,18 @@ final class SimulatedIsolator {
     /** Runs the chain's demotions and stops in sequence. At the deadline, kills what is left first. */
     void isolate(List<AgentCall> calls, long deadline) {
         calls.forEach(call -> machine.world().harms(machine, new ResourceId(call.resource()), Harm.RELEASED));
+        calls.forEach(call -> postponed.remove(call.resource()));
         var chain = new Chain(calls);
         if (deadline != Hold.NEVER && deadline - machine.clock().boot() < LEAST_TIME) {
             chain.expire();
             return;
         }
         chain.runNext();
-        if (deadline != Hold.NEVER) {
-            daemon.life().at(machine.clock().worldAt(deadline), chain::expire);
-        }
+        chain.expireAt(deadline);
+    }
+
+    void postpone(ResourceId resource, long deadline) {
+        postponed.put(resource.value(), deadline);
     }
 
     /** The calls of one chain that have not ended. */
@@ -147,6 +151,22 @@ final class SimulatedIsolator {
             if (left.stream().noneMatch(later -> later.resource().equals(call.resource()))) {
                 daemon.offer(new NodeEvent.Isolated(resource, isDown ? "let go" : "killed"));
             }
+        }
+
+        void expireAt(long deadline) {
+            if (deadline == Hold.NEVER) {
+                return;
+            }
+            daemon.life().at(machine.clock().worldAt(deadline), () -> {
+                long later = left.stream()
+                        .mapToLong(call -> postponed.getOrDefault(call.resource(), deadline))
+                        .min().orElse(deadline);
+                if (later > deadline) {
+                    expireAt(later);
+                } else {
+                    expire();
+                }
+            });
         }
 
         void expire() {

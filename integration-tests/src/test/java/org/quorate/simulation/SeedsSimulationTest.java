@@ -257,6 +257,8 @@ class SeedsSimulationTest {
             "2812734766, 3",
             // Simulator bug: a stopped daemon committed a standby after the operator had last looked.
             "2812791683, 2+1",
+            // Simulator bug: a stop was owed its time, although it held up one that another node may claim.
+            "2812777124, 3",
             // A service started on a dependency that had failed, while a third node's daemon restarted.
             "2712323620, 3",
             // An instance that had been restarted by hand was demoted, and promoted again on short terms.

@@ -84,6 +84,10 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
         return at(base, guardianOffset());
     }
 
+    public long killAt(long base) {
+        return at(base, offsets.kill());
+    }
+
     public long resetAt(long base) {
         return at(base, offsets.reset());
     }

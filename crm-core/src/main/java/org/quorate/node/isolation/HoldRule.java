@@ -61,7 +61,6 @@ public final class HoldRule {
         before.forEach((id, hold) -> {
             if (hold.isHeldOver()) {
                 heldOver(id, hold).ifPresent(resolved -> holds.put(id, resolved));
-
             }
         });
         return holds;
@@ -74,13 +73,15 @@ public final class HoldRule {
      * @return empty if nothing is held over any more
      */
     private Optional<Hold> heldOver(ResourceId id, Hold hold) {
-        if (hold.stage() == Stage.RELEASING || hold.stage() == Stage.KILLED) {
-            return Optional.of(hold);
-        }
         var status = cluster.resource(id);
         var activity = status.on(held.node()).activity();
         boolean isOwner = status.owners().stream()
                 .anyMatch(owner -> owner.is(held.node(), held.incarnation()));
+        if (hold.stage() == Stage.RELEASING || hold.stage() == Stage.KILLED) {
+            boolean hasTimeAgain = hold.stage() == Stage.RELEASING && hold.guard().hasDeadline() && isOwner
+                    && isGivenBack(id, hold, activity);
+            return Optional.of(hasTimeAgain ? hold(id, Stage.RELEASING) : hold);
+        }
         boolean isKnown = !(activity instanceof Activity.Unknown);
         if (isOwner && isGivenBack(id, hold, activity)) {
             return Optional.of(hold(id, hold.stage() == Stage.RELEASED ? Stage.RUNNING : hold.stage()));

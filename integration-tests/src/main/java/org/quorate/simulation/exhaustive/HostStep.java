@@ -288,7 +288,7 @@ final class HostStep extends HostSite {
                 throw new IllegalStateException("no resource is at-least-one here: " + effect);
             case NodeEffect.Examine(var basedOn, var _) -> offer(new NodeEvent.Examined(basedOn, Set.of()));
             case NodeEffect.Exit _ -> health = Health.DOWN;
-            case NodeEffect.RunFence _,NodeEffect.Say _ -> {
+            case NodeEffect.RunFence _,NodeEffect.Say _,NodeEffect.Postpone _ -> {
             }
             case NodeEffect.StartMonitor _,NodeEffect.CancelMonitor _ -> {
             }
