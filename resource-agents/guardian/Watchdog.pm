@@ -39,6 +39,12 @@ sub is_on {
     return defined $handle;
 }
 
+# Whether the device is tried out and off, and nothing relies on it.
+sub is_idle {
+    my ($reset_by) = @_;
+    return !$handle && $reset_by == 0 && $notice;
+}
+
 # For a child process, which must not keep the device open.
 sub let_go {
     undef $handle;
@@ -49,8 +55,8 @@ sub let_go {
 sub look {
     my ($reset_by, $number, $now) = @_;
     my $may_feed = $reset_by == 0 || $now + ($notice // notice($seconds)) <= $reset_by;
+    return if is_idle($reset_by);
     if (!$handle) {
-        return if $reset_by == 0 && $notice;
         return report("failed $number it needs more time than there is") if !$may_feed;
         # The device is busy until the previous guardian has exited.
         turn_on() or return ++$failures > TRIES && report("failed $number $device: $!");

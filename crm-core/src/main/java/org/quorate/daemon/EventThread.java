@@ -7,6 +7,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.ThreadPriority;
@@ -34,6 +35,9 @@ final class EventThread<E> implements AutoCloseable {
     private final RecentWorst delay;
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private long wake = NEVER;
+    /** Whether the thread has asked to rest, and nothing was queued since. Guarded by this object. */
+    private boolean isResting;
+    private @Nullable E deferred;
 
     /**
      * The thread's callbacks. None may block.
@@ -58,7 +62,33 @@ final class EventThread<E> implements AutoCloseable {
     }
 
     /** Queues an event. Thread-safe. */
-    void offer(E event) {
+    synchronized void offer(E event) {
+        isResting = false;
+        if (deferred != null) {
+            enqueue(deferred);
+            deferred = null;
+        }
+        enqueue(event);
+    }
+
+    /**
+     * Queues an event that does not wake a {@linkplain #rest resting} thread. It then replaces the last such
+     * event, and is handled just before the next other one. Thread-safe.
+     */
+    synchronized void offerUnlessResting(E event) {
+        if (isResting) {
+            deferred = event;
+        } else {
+            enqueue(event);
+        }
+    }
+
+    /** Begins a rest, unless an event waits. For this thread only, with no timer set. */
+    synchronized void rest() {
+        isResting = queue.isEmpty();
+    }
+
+    private void enqueue(E event) {
         if (!queue.offer(new Waiting<>(event, clock.nanos()))) {
             Crash.end(thread, new IllegalStateException(
                     thread.getName() + " is stuck: " + LONGEST_QUEUE + " events are queued"));

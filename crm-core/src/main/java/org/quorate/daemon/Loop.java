@@ -64,7 +64,11 @@ final class Loop implements AutoCloseable {
 
     /** Queues an event. Thread-safe. */
     void offer(NodeEvent event) {
-        thread.offer(new News.Heard(event));
+        if (event instanceof NodeEvent.LeaseHeld) {
+            thread.offerUnlessResting(new News.Heard(event));
+        } else {
+            thread.offer(new News.Heard(event));
+        }
     }
 
     /** Makes the loop read the newest state. Thread-safe. */
@@ -101,8 +105,8 @@ final class Loop implements AutoCloseable {
                 }
             }
         }
-        if (!events.isEmpty()) {
-            step(events);
+        if (!events.isEmpty() && step(events)) {
+            thread.rest();
         }
     }
 
@@ -128,8 +132,10 @@ final class Loop implements AutoCloseable {
         return thread.delay();
     }
 
-    private void step(List<NodeEvent> events) {
-        var step = NodeController.step(local, events, new Now(Instant.now(), clock.nanos()));
+    /** Returns whether the node is then at rest. */
+    private boolean step(List<NodeEvent> events) {
+        var now = new Now(Instant.now(), clock.nanos());
+        var step = NodeController.step(local, events, now);
         local = step.state();
         thread.cancelTimer();
         for (var effect : step.effects()) {
@@ -139,6 +145,7 @@ final class Loop implements AutoCloseable {
                 default -> effects.perform(effect);
             }
         }
+        return step.isAtRest(now);
     }
 
     @Override

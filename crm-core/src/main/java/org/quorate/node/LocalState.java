@@ -215,6 +215,10 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
         return phase instanceof Phase.In(var mine, _) ? mine : Incarnation.NONE;
     }
 
+    boolean holdsLease(Now now) {
+        return lease().mine().equals(mine()) && now.bootNanos() < lease().untilBootNanos();
+    }
+
     HeldResources holdings() {
         return new HeldResources(cluster, self.name(), mine(), actions.started().keySet());
     }

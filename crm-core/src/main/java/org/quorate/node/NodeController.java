@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Owners;
 
@@ -24,6 +25,17 @@ public final class NodeController {
 
         public Step {
             effects = List.copyOf(effects);
+        }
+
+        /**
+         * Whether renewals of the lease would change nothing but its end, until another event comes. Only the
+         * newest is needed then, just before that event.
+         */
+        public boolean isAtRest(Now now) {
+            return state.phase() instanceof Phase.In && state.holdsLease(now)
+                    && state.graces().timers().isEmpty()
+                    && state.holds().orders().base() == GuardOrders.NO_BASE
+                    && effects.stream().noneMatch(NodeEffect.WakeAt.class::isInstance);
         }
     }
 

@@ -39,7 +39,7 @@ final class NodeStep {
     }
 
     boolean holdsLease() {
-        return state.lease().mine().equals(mine()) && now.bootNanos() < state.lease().untilBootNanos();
+        return state.holdsLease(now);
     }
 
     Custody holds() {

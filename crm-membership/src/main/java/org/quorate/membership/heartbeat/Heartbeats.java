@@ -40,6 +40,8 @@ public final class Heartbeats implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long CLOSE_LIMIT_MS = 1000;
+    /** After this many datagrams the thread sleeps a moment, so that a flood cannot take a processor. */
+    private static final int BURST = 16;
 
     private final HeartbeatSettings settings;
     private final BootClock clock;
@@ -54,7 +56,7 @@ public final class Heartbeats implements AutoCloseable {
     private final VitalsRecorder recorder;
     private final Absences absences;
     private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
-    /** How long incoming datagrams are batched. They arrive in bursts, and waking up is the main cost. */
+    /** How long the answers to a Renew are left to gather, because waking up is the main cost. */
     private final long batchNanos;
     /** Whether the others look this node up, and so may not have its newest address yet. */
     private final boolean hasName;
@@ -66,6 +68,8 @@ public final class Heartbeats implements AutoCloseable {
     private volatile String rejection = "";
     private long wakeAt;
     private long polledAt;
+    /** The datagrams that were read since the thread last slept a moment. */
+    private int received;
 
     private Heartbeats(HeartbeatSettings settings, Standings known, Ports ports, LinkSockets links) {
         this.settings = settings;
@@ -167,9 +171,7 @@ public final class Heartbeats implements AutoCloseable {
         long lastRun = clock.nanos();
         while (!closing) {
             try {
-                if (links.await(millisUntil(wakeAt))) {
-                    LockSupport.parkNanos(batchNanos);
-                }
+                links.await(millisUntil(wakeAt));
             } catch (IOException e) {
                 listener.accept(
                         new MembershipEvent.LogFailed("the heartbeat links failed: " + e.getMessage()));
@@ -180,8 +182,13 @@ public final class Heartbeats implements AutoCloseable {
             if (now - lastRun > timings().failureDetection().toNanos()) {
                 afterPause(now - lastRun);
             }
+            long renewalDue = state.nextRenewAt();
             runOnce();
             lastRun = clock.nanos();
+            if (state.nextRenewAt() != renewalDue || received >= BURST) {
+                received = 0;
+                LockSupport.parkNanos(batchNanos);
+            }
         }
     }
 
@@ -269,6 +276,7 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     private void receive(int link, SocketAddress source, ByteBuffer datagram) {
+        received++;
         transport.open(link, source, datagram, clock.nanos()).ifPresent(verified -> {
             recorder.heard(verified.from(), clock.nanos());
             if (absences.endedBy(verified.from(), timings().lease(), clock.nanos())) {

@@ -92,9 +92,9 @@ final class LinkSockets implements AutoCloseable {
         selector.wakeup();
     }
 
-    /** Waits for a datagram, a wake-up or the timeout. Returns whether a datagram arrived. */
-    boolean await(long millis) throws IOException {
-        return (millis <= 0 ? selector.selectNow(_ -> {}) : selector.select(_ -> {}, millis)) > 0;
+    /** Waits for a datagram, a wake-up or the timeout. */
+    void await(long millis) throws IOException {
+        var _ = millis <= 0 ? selector.selectNow(_ -> {}) : selector.select(_ -> {}, millis);
     }
 
     /** Drops all datagrams, in and out, for that long. Thread-safe. */

@@ -1,0 +1,48 @@
+package org.quorate.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.quorate.membership.ThreadPriority;
+
+/** The thread is started last, so the test takes its place until then. */
+class EventThreadTest {
+
+    private final List<String> handled = new CopyOnWriteArrayList<>();
+    private final EventThread<String> thread = new EventThread<>("test", System::nanoTime,
+            new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}));
+
+    @AfterEach
+    void close() {
+        thread.close();
+    }
+
+    private void expect(String... events) {
+        thread.start();
+        await().untilAsserted(() -> assertThat(handled).containsExactly(events));
+    }
+
+    @Test
+    void aRestKeepsOnlyTheNewestRenewalAndEndsWithAnotherEvent() {
+        thread.rest();
+        thread.offerUnlessResting("renewal 1");
+        thread.offerUnlessResting("renewal 2");
+        thread.offer("lease ended");
+        thread.offerUnlessResting("renewal 3");
+
+        expect("renewal 2", "lease ended", "renewal 3");
+    }
+
+    @Test
+    void noRestBeginsWhileAnEventWaits() {
+        thread.offer("lease ended");
+        thread.rest();
+        thread.offerUnlessResting("renewal");
+
+        expect("lease ended", "renewal");
+    }
+}
