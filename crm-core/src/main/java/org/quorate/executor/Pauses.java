@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
@@ -198,11 +199,22 @@ public final class Pauses {
     AgentOutcome run(AgentCall call, AgentRun run, Operations operations) {
         turns.now(call.resource(), () -> admit(call, run));
         try {
-            return run.isCancelled() && records.has(call.resource())
+            var outcome = run.isCancelled() && records.has(call.resource())
                     ? new AgentOutcome.CouldNotRun("cancelled")
                     : operations.run(call, run);
+            if (outcome.code() == (call.action() == AgentAction.STOP ? ExitCode.OK : ExitCode.NOT_RUNNING)) {
+                turns.now(call.resource(), () -> dropGroup(call.resource()));
+            }
+            return outcome;
         } finally {
             running.remove(call.resource(), run);
+        }
+    }
+
+    /** Otherwise every resource that was ever probed would keep a control group. */
+    private void dropGroup(String resource) {
+        if (!records.has(resource)) {
+            cgroups.removeIfEmpty(resource);
         }
     }
 

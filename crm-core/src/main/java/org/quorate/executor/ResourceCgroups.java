@@ -157,6 +157,13 @@ final class ResourceCgroups {
         return killed;
     }
 
+    /** Removes the resource's group if it is empty. No agent of the resource may be about to enter it. */
+    void removeIfEmpty(String resource) {
+        if (folder != null) {
+            remove(folder.resolve(resource));
+        }
+    }
+
     /** Removes this node's groups that are empty. */
     void removeEmpty() {
         if (folder == null) {

@@ -135,7 +135,7 @@ final class ExecutorFixture implements AutoCloseable {
         return pidIn(resource + ".pid");
     }
 
-    private Path groups() {
+    Path groups() {
         return ResourceCgroups.open(settings.nodeToken()).folder().orElseThrow();
     }
 

@@ -61,6 +61,20 @@ class PausesTest {
     }
 
     @Test
+    void aControlGroupLastsOnlyAsLongAsItsResourceHasProcesses() throws IOException {
+        var group = shop.groups().resolve("web");
+        shop.run(shop.agent("lazy", "exit 0"), AgentAction.STOP);
+        assertThat(group).exists();
+
+        shop.executor.processes().kill("web");
+        shop.run(shop.agent("lazy", "exit 0"), AgentAction.STOP);
+        assertThat(group).doesNotExist();
+
+        shop.run(shop.agent("absent", "exit 7"), AgentAction.MONITOR);
+        assertThat(group).doesNotExist();
+    }
+
+    @Test
     void theSameProcessRunsAfterAPause() throws IOException {
         assertThat(pause()).isTrue();
         assertThat(pause()).isTrue();

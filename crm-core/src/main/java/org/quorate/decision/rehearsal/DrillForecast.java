@@ -44,7 +44,10 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
                         _ -> Duration.ZERO));
     }
 
-    /** The other drills. A silent node, and one without a daemon, serves on until its terms end. */
+    /**
+     * The other drills. A silent node, and one without a daemon, serves on until its terms end. Without a deadline
+     * it does until it is fenced, or until another node draws the clients.
+     */
     public static DrillForecast ofNode(Survival survival, Mishap mishap, NodeName node) {
         var state = survival.state();
         var fates = survival.after(List.of(new Loss.Node(node)));
@@ -67,7 +70,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         }
         return of(fates, fate -> terms(state, fate, node).anyMatch(terms -> terms.guard().hasDeadline())
                 ? lease.plus(grace(state, fate, node))
-                : fate.back().flatMap(Fate.Back::fenced).orElse(Duration.ZERO));
+                : fate.back().map(back -> back.fenced().orElse(back.taken())).orElse(Duration.ZERO));
     }
 
     private static Stream<Terms> terms(ClusterState state, Fate fate, NodeName node) {

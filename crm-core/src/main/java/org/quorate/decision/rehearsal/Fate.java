@@ -27,10 +27,11 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
     /**
      * The end of an interruption, counted from the event.
      *
+     * @param taken when the first of its operations begins where it then serves
      * @param fenced when the fencing that comes first begins; empty if there is none
      * @param lacksFencing whether that device has never been timed, so that its time must be added
      */
-    public record Back(Duration after, Optional<Duration> fenced, boolean lacksFencing) {}
+    public record Back(Duration after, Duration taken, Optional<Duration> fenced, boolean lacksFencing) {}
 
     public boolean isDown() {
         return nodes.isEmpty();
@@ -87,16 +88,18 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
         var own = timeline.stream().filter(timed -> timed.work() instanceof Work.Run run
                 && configuration.topOf(run.resource()).equals(service)).toList();
         var touched = own.stream().map(timed -> Readiness.runsOn(timed.work())).toList();
-        var last = own.stream()
+        var rising = own.stream()
                 .filter(timed -> timed.work() instanceof Work.Run run && !run.bringsDown()
                         && places.contains(run.node()))
-                .max(Comparator.comparing(Timed::ends));
+                .toList();
+        var last = rising.stream().max(Comparator.comparing(Timed::ends));
         return last.filter(_ -> touched.containsAll(places)).map(end -> {
             var first = own.getFirst().begins();
             var fencings = timeline.stream()
                     .filter(timed -> timed.work() instanceof Work.Fence && timed.ends().compareTo(first) <= 0)
                     .toList();
-            return new Back(end.ends(), fencings.stream().map(Timed::begins).findFirst(),
+            return new Back(end.ends(), rising.getFirst().begins(),
+                    fencings.stream().map(Timed::begins).findFirst(),
                     fencings.stream().anyMatch(timed -> !timed.isKnown()));
         });
     }

@@ -57,8 +57,10 @@ final class Timeline {
             var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
                     .reduce(later(start, earliest.apply(work)), Timeline::later);
             var end = begins;
-            if (work instanceof Work.Fence
-                    || (work instanceof Run run && run.task() != Task.MONITOR && run.task() != Task.NOTIFY)) {
+            if (work instanceof Run run && run.task() == Task.NOTIFY) {
+                end = begins.plus(lastTime(work).orElse(Duration.ZERO)).plus(STEP);
+            } else if (work instanceof Work.Fence
+                    || (work instanceof Run run && run.task() != Task.MONITOR)) {
                 var took = lastTime(work);
                 end = begins.plus(took.orElse(Duration.ZERO));
                 timed.add(new Timed(work, begins, end, took.isPresent()));

@@ -6,6 +6,7 @@ import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.primitive;
 import static org.quorate.state.Story.r;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhatIf;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Mishap;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
@@ -179,18 +181,44 @@ class RehearsalTest {
 
     @Test
     void theClientsOfAKilledInstanceWaitForItsRestart() {
-        var rehearsal = new Rehearsal(running(3), NOON, List.of());
-        rehearsal.apply(new Command.EditConfiguration("clone", NOON, Story.ORIGIN, "", -1, CrmLanguage
-                .parse("primitive web ocf:quorate:Dummy op monitor interval=1s\nclone webs web",
-                        AgentKnowledge.NONE)
-                .edits()));
-        rehearsal.settle();
-        var survival = new Survival(rehearsal.state(), NOON, voters(3), _ -> Optional.empty());
+        var survival = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\nclone webs web");
 
         var outages = DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages();
 
         assertThat(outages).containsOnlyKeys(r("webs"));
         assertThat(outages.get(r("webs"))).isPositive();
+    }
+
+    private static Survival survivalOf(String configuration) {
+        var rehearsal = new Rehearsal(running(3), NOON, List.of());
+        rehearsal.apply(new Command.EditConfiguration("edit", NOON, Story.ORIGIN, "", -1,
+                CrmLanguage.parse(configuration, AgentKnowledge.NONE).edits()));
+        rehearsal.settle();
+        return new Survival(rehearsal.state(), NOON, voters(3), _ -> Optional.of(Duration.ofSeconds(1)));
+    }
+
+    @Test
+    void anAtLeastOneServiceServesOnWhileItsNodeIsSilent() {
+        var survival = survivalOf("primitive web ocf:quorate:Dummy meta exclusivity=at-least-one\n"
+                + "location home web 10: n1");
+
+        var forecast = DrillForecast.ofNode(survival, Mishap.SILENCE, n("n1"));
+
+        var back = forecast.fates().getFirst().back().orElseThrow();
+        assertThat(back.taken()).isGreaterThanOrEqualTo(Duration.ofMillis(500));
+        assertThat(forecast.outages()).containsEntry(r("web"), back.after().minus(back.taken()));
+    }
+
+    @Test
+    void aRestartWaitsForItsNotifications() {
+        var outages = Stream.of(false, true)
+                .map(notifies -> survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
+                        + "clone webs web meta notify=" + notifies))
+                .map(survival -> DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages()
+                        .getOrDefault(r("webs"), Duration.ZERO))
+                .toList();
+
+        assertThat(outages.getLast()).isGreaterThan(outages.getFirst());
     }
 
     @Test

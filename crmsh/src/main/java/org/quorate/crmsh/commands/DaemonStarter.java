@@ -1,8 +1,8 @@
 package org.quorate.crmsh.commands;
 
-import java.nio.channels.FileChannel;
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,13 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.client.ApiClient;
-import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.state.Command;
 
 /** Starts the local daemon: through systemd if systemd manages it, otherwise in a new process session. */
 final class DaemonStarter {
 
-    private static final Duration START_LIMIT = Duration.ofSeconds(30);
+    /** A restart has not failed while the cluster still waits for the daemon. */
+    private static final Duration START_LIMIT = Command.NodeRestarting.WINDOW;
     /** The daemon gives its log 30 s to close. */
     private static final Duration END_LIMIT = Duration.ofSeconds(45);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
