@@ -36,6 +36,8 @@ class PackagesTrial {
     private static final Path PACKAGES = Path.of("../target/packages").toAbsolutePath().normalize();
     private static final String EARLIER = Objects.requireNonNull(System.getenv("QUORATE_EARLIER"),
             "QUORATE_EARLIER names the distribution to upgrade from; ./verify --packages sets it");
+    /** {@code ./verify --packages} clones the project there by its URL, and builds it. */
+    private static final Path CLONE = PACKAGES.resolveSibling("clone");
     private static final List<String> MACHINES = List.of("n1", "n2");
     private static final Duration STEP = Duration.ofMinutes(5);
     private static final String SLOW = "quorate configure property failure-detection=10s";
@@ -88,7 +90,7 @@ class PackagesTrial {
         for (var step : ManualPage.steps(page, heading, MACHINES)) {
             var line = step.command().contains("TOKEN")
                     ? step.command().replace("TOKEN", tokens.remove())
-                    : step.command();
+                    : step.command().replace("CLONE", CLONE.toString());
             type(step.node(), (page.equals("backup.md") ? "echo 'correct horse' | " : "") + line);
         }
     }
@@ -138,6 +140,22 @@ class PackagesTrial {
                 + "java").text()).isBlank();
         assertThat(type("n1", "quorate cluster wait; quorate resource locate vip; quorate status"))
                 .contains("running on: n1", "2 of 3 nodes");
+    }
+
+    @Test
+    void runsFromATarballInAnotherFolderAndFromAClone() throws IOException {
+        var crm = "/srv/ha/quorate/bin/crm ";
+        typePage("install.md", "Without packages");
+        type("n1", SLOW.replace("quorate ", crm));
+        type("n2", crm + "cluster join 10.77.0.1 --token " + tokens.remove());
+        type("n2", crm + "-w configure primitive vip ocf:quorate:IPaddr ip=10.77.0.100");
+
+        type("arb", "ping -c 1 -w 10 10.77.0.100");
+        assertThat(type("n1", crm + "status")).contains("2 of 2 nodes");
+        for (var name : MACHINES) {
+            assertThat(type(name, "tr '\\0' ' ' </proc/$(systemctl show -P MainPID quorated)/cmdline"))
+                    .contains("-Dquorate.home=/srv/ha/quorate ");
+        }
     }
 
     @Test
