@@ -27,7 +27,7 @@
     <jspecify.version>1.0.1</jspecify.version>
     <build.folder>target</build.folder>
     <ratis.version>3.3.0</ratis.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jline.version>3.30.17</jline.version>
     <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.26.1</log4j.version>

@@ -18,12 +18,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.ManualPage;
+import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Output;
+import org.quorate.crmsh.lab.Poller;
+import org.quorate.faults.ProgressPrinter;
 import org.quorate.model.Release;
 
 /**
@@ -40,6 +43,8 @@ class PackagesTrial {
     private static final Path CLONE = PACKAGES.resolveSibling("clone");
     private static final List<String> MACHINES = List.of("n1", "n2");
     private static final Duration STEP = Duration.ofMinutes(5);
+    /** A machine has one slow processor, and installs or starts a JVM while it serves. So answers can be late. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final String SLOW = "quorate configure property failure-detection=10s";
     private static final String OPTIONS = MachineNode.FOR_JAVA.getOrDefault("QUORATE_JAVA_OPTS", "");
 
@@ -181,9 +186,12 @@ class PackagesTrial {
         awaitOutput("arb", "/opt/quorate/bin/crm status", "3 of 3 nodes");
         type("arb", "/opt/quorate/bin/crm -F configure load update "
                 + "/opt/quorate/config-examples/web-vip/web-vip.crm");
-        var poller = lab.poll("10.77.0.100", 80);
+        var poller = lab.poll(Poller.command("10.77.0.100", 80, PATIENCE));
         Awaitility.await("the service answers").atMost(STEP).until(() -> poller.good() > 100);
         long begun = System.nanoTime();
+        var serving = lab.node(poller.last().filter(Poller.Answer::ok).orElseThrow().text());
+        var server = WebVip.serverPid(serving);
+        serving.start(LabCommand.of("sh", "-c", "exec ip -o monitor address >/run/address-changes"));
 
         typePage("upgrade.md", "From /opt/quorate to a package");
         assertThat(type("n1", "quorate status")).contains("version " + Release.VERSION, "version before "
@@ -192,5 +200,9 @@ class PackagesTrial {
 
         assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
         assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
+        assertThat(WebVip.serverPid(serving)).isEqualTo(server);
+        assertThat(type(serving.name(), "cat /run/address-changes")).doesNotContain("10.77.0.100");
+        ProgressPrinter.say("The longest time without an answer: "
+                + ClusterUnderTest.silence(poller, begun).toMillis() + " ms");
     }
 }

@@ -43,9 +43,14 @@ public final class Poller implements AutoCloseable {
     }
 
     static List<String> command(String address, int port) {
+        return command(address, port, Duration.ofMillis(LIMIT_MS));
+    }
+
+    /** A client for {@link Lab#poll(List)} that waits that long for each answer. */
+    public static List<String> command(String address, int port, Duration patience) {
         return List.of("perl", "-e", BundledScript.of(Lab.class, "poller.pl"), "--", address,
                 Integer.toString(port),
-                Integer.toString(INTERVAL_MS), Integer.toString(LIMIT_MS));
+                Integer.toString(INTERVAL_MS), Long.toString(patience.toMillis()));
     }
 
     /**
