@@ -63,6 +63,7 @@ final class SimulatedReplica {
     private Role role = Role.FOLLOWER;
     private @Nullable NodeName leader;
     private Ballot ballot = Ballot.VOTE;
+    private long rivalUntil;
     private long leaderHeardAt;
     private long elections;
     private boolean hasKnownLeader;
@@ -146,13 +147,14 @@ final class SimulatedReplica {
         return isClosed ? LogEnd.EMPTY : new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
     }
 
-    /** Like {@code LeaderChanges}, this first waits for a candidacy of Raft's own to fail. */
+    /** Like {@code LeaderChanges}, this first waits for the elections that are open. */
     void stand(NodeName silentLeader, long term) {
         stand(silentLeader, term, disk.term, agenda.now() + REQUEST_TIMEOUT);
     }
 
     private void stand(NodeName silentLeader, long term, long askedIn, long until) {
-        if (role == Role.CANDIDATE && agenda.now() < until) {
+        if ((role == Role.CANDIDATE || (leader == null && agenda.now() < rivalUntil))
+                && agenda.now() < until) {
             life.in(CANDIDACY_POLL, () -> stand(silentLeader, term, askedIn, until));
         } else if (role == Role.FOLLOWER && disk.term == askedIn
                 && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
@@ -291,6 +293,7 @@ final class SimulatedReplica {
             host.send(from, new LogMessage.Voted(Ballot.PRE_VOTE, disk.term, upToDate && !hasLeader));
             return;
         }
+        rivalUntil = agenda.now() + Timings.RIVAL_ELECTION.toNanos();
         learn(asked.term());
         boolean granted = asked.term() == disk.term && upToDate
                 && (disk.votedFor == null || disk.votedFor.equals(from));

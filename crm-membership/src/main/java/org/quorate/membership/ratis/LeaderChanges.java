@@ -79,8 +79,8 @@ final class LeaderChanges {
      * Starts an election without a pre-vote, which is safe because votes still decide. Ratis' public request
      * for this is refused after any failed election, so this calls the method behind it.
      */
-    void stand(NodeName silentLeader, long term) {
-        if (!awaitOwnCandidacy()) {
+    void stand(NodeName silentLeader, long term, RivalElection rival) {
+        if (!awaitOpenElections(rival)) {
             return;
         }
         try {
@@ -103,15 +103,17 @@ final class LeaderChanges {
 
     /**
      * Waits until a candidacy that Ratis began by itself has failed. Its requests may have been lost just
-     * before the network returned, and this node's turn would then pass unused.
+     * before the network returned, and this node's turn would then pass unused. Without a leader it also waits for the winner
+     * of another's election.
      *
      * @return false if another election has begun meanwhile
      */
-    private boolean awaitOwnCandidacy() {
+    private boolean awaitOpenElections(RivalElection rival) {
         var info = division.getInfo();
         long term = info.getCurrentTerm();
         long until = System.nanoTime() + RatisAgreedLog.REQUEST_TIMEOUT.toNanos();
-        while (info.isCandidate() && System.nanoTime() - until < 0) {
+        while ((info.isCandidate() || (info.getLeaderId() == null && rival.mayBeUnderWay(System.nanoTime())))
+                && System.nanoTime() - until < 0) {
             LockSupport.parkNanos(CANDIDACY_POLL.toNanos());
         }
         return info.getCurrentTerm() == term;

@@ -70,7 +70,8 @@ public final class RatisAgreedLog implements LogControl {
         machine.setPeerCheck(peers::hasSelf);
     }
 
-    private record Started(RatisStateMachine machine, LogListener listener, long lifeToken) {}
+    private record Started(RatisStateMachine machine, LogListener listener, long lifeToken,
+            RivalElection rival) {}
 
     /** Starts this node's replica from its data folder. It never replaces a missing log with an empty one. */
     static RatisAgreedLog start(LogSettings settings, StoredLog stored, SignedState state,
@@ -82,7 +83,8 @@ public final class RatisAgreedLog implements LogControl {
         var limits = new PeerLimits(state);
         var warrant = WarrantFile.read(settings.dataFolder());
         var isAlone = new AtomicReference<BooleanSupplier>(warrant::isPresent);
-        var filter = new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings()),
+        var rival = new RivalElection();
+        var filter = new RequestFilter(marker.peerId(), new VoteGuard(listener, settings.timings(), rival),
                 peer -> isAlone.get().getAsBoolean()
                         || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)),
                 state.keys(), limits);
@@ -118,7 +120,7 @@ public final class RatisAgreedLog implements LogControl {
                     .setRaftGroup(RaftPeers.atSetUp(settings, marker))
                     .setProperties(properties).setParameters(parameters).build();
             var log = new RatisAgreedLog(marker, server, client,
-                    new Started(machine, listener, token));
+                    new Started(machine, listener, token, rival));
             peerAddresses.knownBy(log.peers::known);
             isAlone.set(() -> warrant.isPresent() && log.replicas().equals(Set.of(settings.self())));
             log.proposeFirstEntries();
@@ -249,7 +251,7 @@ public final class RatisAgreedLog implements LogControl {
 
     @Override
     public void stand(NodeName silentLeader, long term) {
-        leaderChanges.stand(silentLeader, term);
+        leaderChanges.stand(silentLeader, term, started.rival());
     }
 
     VoterMarker marker() {

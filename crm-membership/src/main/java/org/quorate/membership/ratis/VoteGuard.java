@@ -17,10 +17,12 @@ final class VoteGuard {
     private static final int PATIENCE = 4;
 
     private final LogListener listener;
+    private final RivalElection rival;
     private final long patienceNanos;
     private final long startedAt = System.nanoTime();
 
-    VoteGuard(LogListener listener, Timings timings) {
+    VoteGuard(LogListener listener, Timings timings, RivalElection rival) {
+        this.rival = rival;
         this.listener = listener;
         patienceNanos = Duration.ofNanos(timings.failureDetection().toNanos()).multipliedBy(PATIENCE)
                 .toNanos();
@@ -40,8 +42,10 @@ final class VoteGuard {
         if (last < had) {
             return Optional.of(candidate + " had entries up to " + had + " and has none after " + last);
         }
-        return listener.isLogConfirmed() || System.nanoTime() - startedAt > patienceNanos
-                ? Optional.empty()
-                : Optional.of("the other voters have not confirmed this voter's log yet");
+        if (!listener.isLogConfirmed() && System.nanoTime() - startedAt <= patienceNanos) {
+            return Optional.of("the other voters have not confirmed this voter's log yet");
+        }
+        rival.note(vote, System.nanoTime());
+        return Optional.empty();
     }
 }
