@@ -154,8 +154,8 @@ final class Isolator {
         }
 
         /**
-         * Runs the first of these calls. Without a deadline, its timeout and those of the calls that it queues
-         * behind limit the wait.
+         * Runs the first of these calls. Without a deadline, its timeout and those of the calls that it
+         * queues behind limit the wait.
          */
         private Ending perform(List<AgentCall> rest) {
             long left = timeFor(rest);

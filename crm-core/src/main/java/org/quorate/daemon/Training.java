@@ -1,6 +1,5 @@
 package org.quorate.daemon;
 
-import org.quorate.daemon.ports.Ports;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ServerSocket;
@@ -24,12 +23,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Answer;
+import org.quorate.daemon.ports.Ports;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
-import org.quorate.membership.assembly.PeerSettings;
 import org.quorate.membership.assembly.MemberRole;
+import org.quorate.membership.assembly.PeerSettings;
+import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
@@ -85,6 +86,8 @@ final class Training {
             return Quorated.REFUSED;
         } finally {
             training.close(err);
+            // The VM thread records the classes at exit, and would starve a daemon on this machine.
+            RealTime.releaseVirtualMachine();
             delete(folder);
         }
     }

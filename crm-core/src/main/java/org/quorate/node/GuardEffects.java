@@ -10,7 +10,7 @@ final class GuardEffects {
 
     /**
      * New orders go before the other effects, so that nothing starts or resumes unguarded. They also replace
-     * what an earlier daemon left, once that is taken over. A stop gets more time only after the guardian has.
+     * what an earlier daemon left, once that is taken over. Only then does a stop get more time.
      */
     static void instruct(LocalState before, LocalState after, List<NodeEffect> effects) {
         var orders = after.holds().orders();

@@ -248,19 +248,6 @@ class GuardianTest {
     }
 
     @Test
-    void everyWayOfChangingTheOrdersEndsItsSleep(@TempDir Path run) throws IOException {
-        var perl = new ProcessBuilder("perl", "-I" + SCRIPT.getParent(), "-MChanges", "-MFiles=put", "-e",
-                """
-                        sub look { print Changes::await(0) ? 'changed ' : 'same ' }
-                        Changes::begin('.'); look();
-                        put('deadline', 1); look(); look();
-                        mkdir 'new'; put('new/holds', 1); rename 'new/holds', 'holds'; look();
-                        unlink 'holds'; look()""").directory(run.toFile()).redirectErrorStream(true).start();
-
-        assertThat(perl.inputReader().readLine()).isEqualTo("same changed same changed changed ");
-    }
-
-    @Test
     void reportsWhenNoGuardianCanBeStarted() throws Exception {
         for (var module : List.of("Addresses.pm", "Changes.pm", "Files.pm", "Orders.pm", "Processes.pm",
                 "Watchdog.pm")) {

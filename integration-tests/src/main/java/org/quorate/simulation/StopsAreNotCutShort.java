@@ -4,8 +4,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.OtherOwner;
 
 /**
- * No stop or demotion is ended before its timeout while no other node may claim the resource, or one whose stop
- * waits behind it.
+ * No stop or demotion is ended before its timeout while no other node may claim the resource, or one whose
+ * stop waits behind it.
  */
 final class StopsAreNotCutShort implements Invariant {
 

@@ -313,6 +313,9 @@ public final class ClusterUnderTest implements AutoCloseable {
         var words = new StringBuilder();
         for (var node : lab().nodes()) {
             words.append("\n--- ").append(node.name()).append('\n').append(cluster.logTail(node, 15));
+            if (!(node instanceof MachineNode) && node.isAlive()) {
+                words.append(guardianLog(node));
+            }
             if (node instanceof MachineNode machine) {
                 var kernel = machine.kernelLog();
                 words.append(machine.isAlive() ? "\nThe machine is on:\n" : "\nThe machine is off:\n")
@@ -321,6 +324,15 @@ public final class ClusterUnderTest implements AutoCloseable {
             }
         }
         return words.toString();
+    }
+
+    /** It says why a daemon was killed. */
+    private static String guardianLog(LabNode node) {
+        try {
+            return "\n" + Files.readString(node.seenFromHere(Path.of("/run/quorate/guardian.log")));
+        } catch (IOException _) {
+            return "";
+        }
     }
 
     /** The complete daemon log of a node. */

@@ -43,7 +43,7 @@ class PackagesTrial {
     private static final Path CLONE = PACKAGES.resolveSibling("clone");
     private static final List<String> MACHINES = List.of("n1", "n2");
     private static final Duration STEP = Duration.ofMinutes(5);
-    /** A machine has one slow processor, and installs or starts a JVM while it serves. So answers can be late. */
+    /** A machine starts JVMs on its one slow processor while it serves, so answers can be late. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final String SLOW = "quorate configure property failure-detection=10s";
     private static final String OPTIONS = MachineNode.FOR_JAVA.getOrDefault("QUORATE_JAVA_OPTS", "");

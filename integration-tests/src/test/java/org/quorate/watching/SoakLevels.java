@@ -23,7 +23,8 @@ final class SoakLevels {
 
     private static final List<Measure> MEASURES = List.of(
             new Measure("live heap, KiB",
-                    "\"$2\" \"$1\" GC.class_histogram | tee /run/histogram | awk '/^Total/ {print int($3 / 1024)}'",
+                    "\"$2\" \"$1\" GC.class_histogram | tee /run/histogram"
+                            + " | awk '/^Total/ {print int($3 / 1024)}'",
                     0),
             new Measure("private memory, KiB", "awk '/^RssAnon/ {print $2}' /proc/$1/status", 0),
             new Measure("threads", "ls /proc/$1/task | wc -l", 0),

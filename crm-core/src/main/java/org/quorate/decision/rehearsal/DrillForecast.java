@@ -45,8 +45,8 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
     }
 
     /**
-     * The other drills. A silent node, and one without a daemon, serves on until its terms end. Without a deadline
-     * it does until it is fenced, or until another node draws the clients.
+     * The other drills. A silent node, and one without a daemon, serves on until its terms end. Without a
+     * deadline it does until it is fenced, or until another node draws the clients.
      */
     public static DrillForecast ofNode(Survival survival, Mishap mishap, NodeName node) {
         var state = survival.state();

@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.membership.ThreadPriority;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,16 +80,31 @@ public final class RealTime {
 
     /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
     static ThreadPriority askForVirtualMachine() {
+        return virtualMachine().map(thread -> ask(thread, Level.HEARTBEATS)).orElse(ThreadPriority.NONE);
+    }
+
+    /** Takes real-time priority from the VM thread, before it is given work that takes seconds. */
+    public static void releaseVirtualMachine() {
+        virtualMachine().ifPresent(thread -> {
+            try (var arena = Arena.ofConfined()) {
+                var _ = makeOrdinary(thread, scheduler(), arena);
+            } catch (Throwable e) {
+                throw new IllegalStateException("sched_setscheduler cannot be called", e);
+            }
+        });
+    }
+
+    static Optional<Integer> virtualMachine() {
         try (var threads = Files.newDirectoryStream(THREADS)) {
             for (var thread : threads) {
                 if (Files.readString(thread.resolve("comm")).strip().equals(VIRTUAL_MACHINE)) {
-                    return ask(Integer.parseInt(thread.getFileName().toString()), Level.HEARTBEATS);
+                    return Optional.of(Integer.valueOf(thread.getFileName().toString()));
                 }
             }
         } catch (IOException e) {
             LOG.debug("the threads of this process cannot be listed: {}", e.getMessage());
         }
-        return ThreadPriority.NONE;
+        return Optional.empty();
     }
 
     /** The request fails harmlessly if the thread has ended meanwhile. */
@@ -120,9 +136,14 @@ public final class RealTime {
     }
 
     private static ThreadPriority favour(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
+        return makeOrdinary(thread, scheduler, arena) && nice(thread)
+                ? ThreadPriority.FAVOURED
+                : ThreadPriority.NONE;
+    }
+
+    private static boolean makeOrdinary(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
         var none = arena.allocateFrom(ValueLayout.JAVA_INT, 0);
-        boolean resets = (int) scheduler.invokeExact(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, none) == 0;
-        return resets && nice(thread) ? ThreadPriority.FAVOURED : ThreadPriority.NONE;
+        return (int) scheduler.invokeExact(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, none) == 0;
     }
 
     private static boolean nice(int thread) throws Throwable {

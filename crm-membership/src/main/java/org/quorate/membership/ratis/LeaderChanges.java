@@ -103,8 +103,8 @@ final class LeaderChanges {
 
     /**
      * Waits until a candidacy that Ratis began by itself has failed. Its requests may have been lost just
-     * before the network returned, and this node's turn would then pass unused. Without a leader it also waits for the winner
-     * of another's election.
+     * before the network returned, and this node's turn would then pass unused. Without a leader it also
+     * waits for the winner of another's election.
      *
      * @return false if another election has begun meanwhile
      */

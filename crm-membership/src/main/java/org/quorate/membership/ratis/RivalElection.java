@@ -5,8 +5,8 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.quorate.membership.Timings;
 
 /**
- * Another voter's election, from its request for this one's vote. On a busy machine the winner takes longer to
- * show itself than its turn lasts. Standing meanwhile would depose it. Thread-safe.
+ * Another voter's election, from its request for this one's vote. On a busy machine the winner takes longer
+ * to show itself than its turn lasts. Standing meanwhile would depose it. Thread-safe.
  */
 final class RivalElection {
 

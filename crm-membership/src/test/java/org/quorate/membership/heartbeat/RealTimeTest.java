@@ -79,6 +79,16 @@ class RealTimeTest {
         assertThat(RealTime.askForVirtualMachine()).isEqualTo(own);
     }
 
+    @Test
+    void theThreadOfTheVirtualMachineCanGiveItsPriorityBack() throws IOException {
+        RealTime.askForVirtualMachine();
+
+        RealTime.releaseVirtualMachine();
+
+        var stat = Path.of("/proc/self/task/" + RealTime.virtualMachine().orElseThrow() + "/stat");
+        assertThat(ThreadScheduling.of(Files.readString(stat)).policy()).isZero();
+    }
+
     private static ThreadScheduling expected(ThreadPriority given, int priority) {
         return switch (given) {
             case REAL_TIME -> new ThreadScheduling(ThreadScheduling.ROUND_ROBIN, priority, 0);
