@@ -115,8 +115,8 @@ public interface ClusterControl extends ClusterView {
     /** The outcome of a submitted command. */
     sealed interface Answer {
 
-        /** The command is in the log, with this outcome. */
-        record Said(Outcome outcome) implements Answer {}
+        /** The command has this outcome in the state at this index, which this node may not have yet. */
+        record Said(Outcome outcome, long index) implements Answer {}
 
         /** The command is not in the log and never will be. */
         record NotAgreed(String why) implements Answer {}

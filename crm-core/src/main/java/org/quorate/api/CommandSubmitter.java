@@ -17,8 +17,8 @@ final class CommandSubmitter {
     static final Duration LIMIT = Duration.ofSeconds(10);
 
     private static final Duration SLACK = Duration.ofSeconds(2);
-    /** How long to wait for this node to apply a command that the DC has already answered. */
-    private static final Duration CATCH_UP = Duration.ofSeconds(1);
+    /** How long to wait for this node to apply an answered command. After a start it may replay its log. */
+    private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
     /** How long to wait for owners to confirm the terms that a command has changed. */
     private static final Duration CONFIRMATION = Duration.ofSeconds(10);
@@ -55,13 +55,13 @@ final class CommandSubmitter {
      */
     Outcome said(Caller caller, Command command) throws InterruptedException {
         check(caller, command);
-        var outcome = agreed(caller, command);
-        if (outcome instanceof Outcome.Accepted(var index)) {
-            new Watch(control).until(() -> control.state().position().index() >= index, CATCH_UP);
+        var said = agreed(caller, command);
+        new Watch(control).until(() -> control.state().position().index() >= said.index(), CATCH_UP);
+        if (said.outcome() instanceof Outcome.Accepted(var index)) {
             new Watch(control).until(() -> TermsChanges.awaited(control.state(), index).isEmpty(),
                     CONFIRMATION);
         }
-        return outcome;
+        return said.outcome();
     }
 
     /** An edit names the version that it is for, so the log refuses it if this check has seen another. */
@@ -76,9 +76,9 @@ final class CommandSubmitter {
         });
     }
 
-    private Outcome agreed(Caller caller, Command command) throws InterruptedException {
+    private Answer.Said agreed(Caller caller, Command command) throws InterruptedException {
         return switch (answer(command, Audit.author(control, caller))) {
-            case Answer.Said(var outcome) -> outcome;
+            case Answer.Said said -> said;
             case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
                     "the cluster did not commit the request, nothing changed: " + cause(why));
             case Answer.Unsure(var why) -> throw new CallRefusal(Reply.UNSURE, "",

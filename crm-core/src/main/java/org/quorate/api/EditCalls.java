@@ -40,7 +40,7 @@ final class EditCalls {
     /** How often a change is retried because another one came first. */
     static final int ATTEMPTS = 5;
 
-    /** How long this node's state may take to show the change that another edit made. */
+    /** How long another node may take to apply a change. */
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
     private static final long ANY_VERSION = -1;
@@ -183,9 +183,8 @@ final class EditCalls {
         TAKEN, NOT_TAKEN
     }
 
-    /** Whether the configuration version has changed, or changes within {@link #CATCH_UP}. */
-    private boolean hasMovedOn(long version) throws InterruptedException {
-        return new Watch(control).until(() -> control.state().cib().version() != version, CATCH_UP);
+    private boolean hasMovedOn(long version) {
+        return control.state().cib().version() != version;
     }
 
     private EditValidation.Findings examine(VersionedConfiguration cib, long base,

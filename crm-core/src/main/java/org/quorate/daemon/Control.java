@@ -247,7 +247,7 @@ final class Control implements ClusterControl {
         var refusal = replicated.refusal(command);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(
-                    new Answer.Said(new Outcome.Refused(List.of(refusal.get()))));
+                    new Answer.Said(new Outcome.Refused(List.of(refusal.get())), state().position().index()));
         }
         var entry = CommandCodec.encode(command, new EntryNotes("", Map.of(), author));
         return membership.log().submit(entry, limit).handle((submission, error) -> {
@@ -255,7 +255,7 @@ final class Control implements ClusterControl {
                 return new Answer.Unsure(String.valueOf(error.getMessage()));
             }
             return switch (submission) {
-                case Submission.Agreed(_, var reply) -> new Answer.Said(OutcomeCodec.decode(reply));
+                case Submission.Agreed(var at, var reply) -> new Answer.Said(OutcomeCodec.decode(reply), at);
                 case Submission.Refused(var why) -> new Answer.NotAgreed(why);
                 case Submission.Unknown(var why) -> new Answer.Unsure(why);
             };

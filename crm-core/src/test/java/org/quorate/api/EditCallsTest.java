@@ -8,7 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.ConfigurationEdit;
 import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 
 /** Tests the calls that change or validate the configuration. */
@@ -27,6 +29,21 @@ class EditCallsTest extends RoutesFixture {
         assertThat(change.text("node")).isEqualTo("n1");
         assertThat(change.text("message")).isEqualTo("why");
         assertThat(control.state().cib().version()).isEqualTo(1);
+    }
+
+    @Test
+    void aNodeThatStillReplaysItsLogCommitsAnEditOnceItHasCaughtUp() {
+        int behind = 4 * EditCalls.ATTEMPTS;
+        for (int each = 0; each < behind; each++) {
+            control.commitElsewhere(new Command.EditConfiguration("earlier" + each, Instant.EPOCH,
+                    new Origin("bob", "n2", ""), "", -1,
+                    List.of(new ConfigurationEdit.SetNodeAttribute(FakeControl.N2, "a" + each, "1"))));
+        }
+
+        var reply = post("/v1/edit", PUT_WEB);
+
+        assertThat(reply.status()).isEqualTo(200);
+        assertThat(json(reply).whole("version")).isEqualTo(behind + 1);
     }
 
     @Test

@@ -4,11 +4,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -61,6 +63,8 @@ public final class FakeControl implements ClusterControl {
 
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private ClusterState state = ClusterState.EMPTY;
+    /** The states that this node still has to pass through, oldest first. */
+    private final Queue<ClusterState> unapplied = new ArrayDeque<>();
     private long revision = 1;
     private boolean agrees = true;
     private Duration lease = Duration.ofMillis(200);
@@ -94,6 +98,12 @@ public final class FakeControl implements ClusterControl {
     synchronized void decide(DecisionView made) {
         decision = made;
         touch();
+    }
+
+    /** Commits a command that this node applies only later: one for each wait for a change. */
+    synchronized void commitElsewhere(Command command) {
+        unapplied.add(state);
+        apply(command);
     }
 
     /** Sets what an agent would have reported. */
@@ -163,7 +173,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public synchronized ClusterState state() {
-        return state;
+        return unapplied.isEmpty() ? state : unapplied.element();
     }
 
     @Override
@@ -231,13 +241,20 @@ public final class FakeControl implements ClusterControl {
     @Override
     public synchronized CompletionStage<Answer> submit(Command command, String author, Duration limit) {
         authors.add(author);
-        return CompletableFuture.completedFuture(agrees
-                ? new Answer.Said(apply(command))
-                : new Answer.NotAgreed("no quorum"));
+        if (!agrees) {
+            return CompletableFuture.completedFuture(new Answer.NotAgreed("no quorum"));
+        }
+        if (!unapplied.isEmpty()) {
+            unapplied.add(state);
+        }
+        return CompletableFuture.completedFuture(new Answer.Said(apply(command), state.position().index()));
     }
 
     @Override
     public synchronized CompletionStage<Long> changed(long known, Duration limit) {
+        if (unapplied.poll() != null) {
+            touch();
+        }
         if (known != revision) {
             return CompletableFuture.completedFuture(revision);
         }

@@ -31,7 +31,7 @@ final class FaultRun implements AutoCloseable {
     private static final Duration SEEN_LATE = Duration.ofMillis(200);
     /** Tolerance for the first trace line: the canary writes every 3 ms, and older lines are deleted. */
     private static final Duration FIRST_SIGN = Duration.ofMillis(10);
-    private static final Duration CLEAN_UP = Duration.ofSeconds(10);
+    private static final Duration CLEAN_UP = Duration.ofSeconds(30);
 
     private static final Pattern NAME = Pattern.compile("\\bw[0-9]+\\b");
 

@@ -237,9 +237,9 @@ final class JoinRequests {
     /** Empty once this node has applied the command. */
     private Optional<Json.Fields> commit(Command command) throws InterruptedException {
         return switch (control.submit(command, COMMIT_LIMIT).toCompletableFuture().join()) {
-            case ClusterControl.Answer.Said(Outcome.Refused(var problems)) -> Optional
+            case ClusterControl.Answer.Said(Outcome.Refused(var problems), _) -> Optional
                     .of(refused(problems.stream().map(Problem::toString).collect(Collectors.joining("; "))));
-            case ClusterControl.Answer.Said(Outcome.Accepted(var index)) -> new Watch(control)
+            case ClusterControl.Answer.Said(Outcome.Accepted _, var index) -> new Watch(control)
                     .until(() -> control.state().position().index() >= index, APPLY_LIMIT)
                             ? Optional.empty()
                             : Optional.of(busy("this node is behind the log"));
