@@ -88,6 +88,7 @@ final class Calm implements AutoCloseable {
     Outcome hold(Duration length) throws IOException {
         try (var poller = test.lab().poll("10.77.0.100", 80)) {
             test.loadWebVip(poller);
+            test.awaitDcAwayFrom("web");
             service = service();
             try (var stalls = StallWatch.start(leaseEndingStall(), priority());
                     var _ = BusyProcesses.start(BUSY)) {
@@ -141,8 +142,10 @@ final class Calm implements AutoCloseable {
                 test.cluster().startDaemon(node);
             }
             // A daemon that does not answer is asked again later. Its counters are cumulative.
-            test.cluster().get(node, "/v1/metrics").map(Sample::of)
-                    .ifPresent(sample -> found.addAll(take(node.name(), sample, isWarm)));
+            var sample = test.cluster().get(node, "/v1/metrics").map(Sample::of);
+            if (sample.isPresent()) {
+                found.addAll(take(node, sample.get(), isWarm));
+            }
         }
         var now = service();
         if (!now.isEmpty() && !now.equals(service)) {
@@ -162,13 +165,14 @@ final class Calm implements AutoCloseable {
                 + String.join("|", lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()));
     }
 
-    private List<String> take(String node, Sample sample, boolean isWarm) {
-        var before = last.put(node, sample);
+    private List<String> take(LabNode node, Sample sample, boolean isWarm) throws IOException {
+        var before = last.put(node.name(), sample);
         // During warm-up the metrics still cover the daemon's start. A short run has no other samples.
-        worst.merge(node, sample, (known, next) -> isWarm ? known.worst(next) : next);
-        return before == null
+        worst.merge(node.name(), sample, (known, next) -> isWarm ? known.worst(next) : next);
+        var changes = before == null ? List.<String>of() : sample.changesSince(before);
+        return changes.isEmpty()
                 ? List.of()
-                : sample.changesSince(before).stream().map(change -> node + " " + change).toList();
+                : List.of(node.name() + " " + String.join(", ", changes) + "; " + logTail(node));
     }
 
     /** Where and since when resources run, and their failures. Empty if no daemon answers. */

@@ -254,6 +254,14 @@ public final class ClusterUnderTest implements AutoCloseable {
         return service;
     }
 
+    /** Waits for the DC's planned move away from a resource. An attempt that fails is repeated after 10 s. */
+    public void awaitDcAwayFrom(String resource) {
+        var active = active(resource).name();
+        await("every node has a DC other than " + active, START, () -> lab().nodes().stream()
+                .allMatch(node -> cluster.status(node).map(status -> View.of(status).dc())
+                        .filter(dc -> !dc.isEmpty() && !dc.equals(active)).isPresent()));
+    }
+
     /** Runs a command that must succeed. */
     public Output crm(LabNode node, String... words) throws IOException {
         var output = cluster.crm(node, words);

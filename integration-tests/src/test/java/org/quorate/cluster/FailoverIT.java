@@ -52,8 +52,7 @@ class FailoverIT {
 
     @Test
     void theServiceFailsOverWhenAFollowerDies() throws IOException {
-        test.await("the lead has left the node that serves", ClusterUnderTest.RECOVERY,
-                () -> !test.view().dc().isEmpty() && !test.view().dc().equals(test.active("web").name()));
+        test.awaitDcAwayFrom("web");
         var victim = test.active("web");
 
         kill(victim);
