@@ -172,6 +172,7 @@ public final class Quorated {
         openLog(settings.folders().log());
         try (var daemon = Daemon.start(settings)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
+            HeapKeeper.start(() -> daemon.control().state().configuration());
             var why = daemon.await();
             if (!daemon.failure().isEmpty()) {
                 return refusedToServe(new Problem("", daemon.failure()));

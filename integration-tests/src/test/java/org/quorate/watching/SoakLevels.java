@@ -22,10 +22,9 @@ final class SoakLevels {
     private record Measure(String name, String script, long limit) {}
 
     private static final List<Measure> MEASURES = List.of(
-            new Measure("live heap, KiB",
-                    "\"$2\" \"$1\" GC.class_histogram | tee /run/histogram"
-                            + " | awk '/^Total/ {print int($3 / 1024)}'",
-                    0),
+            // Only the heap lies below 4 GiB. A tool that counts live objects would collect, and hide growth.
+            new Measure("heap, KiB", "awk '/^[0-9a-f]+-/ {low = index($1, \"-\") == 9}"
+                    + " low && /^Rss:/ {sum += $2} END {print sum}' /proc/$1/smaps", 0),
             new Measure("private memory, KiB", "awk '/^RssAnon/ {print $2}' /proc/$1/status", 0),
             new Measure("threads", "ls /proc/$1/task | wc -l", 0),
             new Measure("open files", "ls /proc/$1/fd | wc -l", 0),
@@ -54,16 +53,11 @@ final class SoakLevels {
         samples.add(figures);
         rows.add("| " + after.toMinutes() + " | " + rounds + " | "
                 + String.join(" | ", figures.stream().map(String::valueOf).toList()) + " |");
-        for (var node : test.lab().nodes()) {
-            Files.write(WatchedCluster.result("heap-" + node.name() + "-" + samples.size() + ".histogram"),
-                    Files.readAllBytes(node.seenFromHere(Path.of("/run/histogram"))));
-        }
     }
 
     private static long read(ClusterUnderTest test, LabNode node, Measure measure) throws IOException {
         var output = node.exec(List.of("sh", "-c", "cd \"$0\" && " + measure.script(),
-                test.cluster().folder(node).toString(), daemonPid(test, node),
-                Path.of(System.getProperty("java.home"), "bin/jcmd").toString()), ClusterUnderTest.START);
+                test.cluster().folder(node).toString(), daemonPid(test, node)), ClusterUnderTest.START);
         // A file may vanish while it is counted, and the tool then complains before its figure.
         var figure = output.text().lines().toList();
         assertThat(figure).as("%s on %s", measure.name(), node.name()).last().asString().matches("\\d+");

@@ -1,0 +1,31 @@
+package org.quorate.daemon;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class HeapKeeperTest {
+
+    private static final long MIB = 1024 * 1024;
+    private static final Duration DEFAULT = Duration.ofMillis(500);
+
+    @Test
+    void collectsOnceThereIsEnoughGarbage() {
+        assertThat(HeapKeeper.isDue(23 * MIB, 16 * MIB, 5, DEFAULT)).isFalse();
+        assertThat(HeapKeeper.isDue(24 * MIB, 16 * MIB, 5, DEFAULT)).isTrue();
+        assertThat(HeapKeeper.isDue(300 * MIB, 16 * MIB, 5, DEFAULT)).isTrue();
+    }
+
+    @Test
+    void risksNoLeaseIfMuchWasLiveOrTheConfigurationIsLarge() {
+        assertThat(HeapKeeper.isDue(300 * MIB, 40 * MIB, 5, DEFAULT)).isFalse();
+        assertThat(HeapKeeper.isDue(300 * MIB, 16 * MIB, 1000, DEFAULT)).isFalse();
+    }
+
+    @Test
+    void theLimitsFollowTheFailureDetection() {
+        assertThat(HeapKeeper.isDue(300 * MIB, 40 * MIB, 1000, Duration.ofSeconds(3))).isTrue();
+        assertThat(HeapKeeper.isDue(24 * MIB, 16 * MIB, 5, Duration.ofMillis(200))).isFalse();
+    }
+}
