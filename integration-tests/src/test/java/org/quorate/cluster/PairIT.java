@@ -67,8 +67,8 @@ class PairIT {
 
         dead.kill9();
         awaitServedBy(survivor);
-        assertThat(test.cluster().crm(survivor, "status").text())
-                .contains("serves vip, web without a majority");
+        // The server answers a moment before its start has ended.
+        awaitInStatus(survivor, "serves vip, web without a majority");
 
         survivor.kill9();
         survivor.revive();
@@ -140,7 +140,7 @@ class PairIT {
         test.await("the quorum can be forced", RECOVERY,
                 () -> test.cluster().crm(survivor, "cluster", "force-quorum").text()
                         .contains("must be powered off"));
-        assertThat(test.cluster().crm(survivor, "status").text()).contains("crm cluster force-quorum");
+        awaitInStatus(survivor, "crm cluster force-quorum");
         assertThat(test.log(survivor)).doesNotContain("warrant=confirmed");
 
         assertThat(test.crm(survivor, "cluster", "force-quorum", "test").text())
@@ -240,6 +240,11 @@ class PairIT {
                 .allMatch(node -> test.cluster().status(node).map(View::of).filter(View::isQuorate)
                         .isPresent()));
         mend();
+    }
+
+    private void awaitInStatus(LabNode node, String words) {
+        test.await("the status of " + node.name() + " says: " + words, RECOVERY,
+                () -> test.cluster().crm(node, "status").text().contains(words));
     }
 
     private void awaitServedBy(LabNode node) {
