@@ -41,7 +41,7 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     /** The bounds of Raft's random election timeout. It is a fallback: heartbeats start elections sooner. */
     public static final Duration RAFT_ELECTION = Duration.ofSeconds(2);
     public static final Duration RAFT_ELECTION_AT_MOST = Duration.ofSeconds(3);
-    /** How long a voter without a leader does not stand after another has asked for its vote. */
+    /** How long a voter without a leader does not stand after it has voted for another. */
     public static final Duration RIVAL_ELECTION = Duration.ofSeconds(1);
 
     /**

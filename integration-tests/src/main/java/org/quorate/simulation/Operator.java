@@ -131,7 +131,10 @@ final class Operator {
             }
             var known = daemon.state().nodes().get(node);
             if (Pairs.isPair(daemon.state())) {
-                daemon.life().run(daemon.pair()::force);
+                // A node that was removed is no reason to go on without the peer.
+                if (Pairs.peer(daemon.state(), machine.name()).orElse(node).equals(node)) {
+                    daemon.life().run(daemon.pair()::force);
+                }
             } else if (known != null) {
                 submit(machine.name(), new Command.ConfirmDead(key(), node, known.incarnation(), ORIGIN,
                         machine.clock().wall()));

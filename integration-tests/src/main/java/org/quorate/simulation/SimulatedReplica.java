@@ -293,7 +293,7 @@ final class SimulatedReplica {
             host.send(from, new LogMessage.Voted(Ballot.PRE_VOTE, disk.term, upToDate && !hasLeader));
             return;
         }
-        rivalUntil = agenda.now() + Timings.RIVAL_ELECTION.toNanos();
+        rivalUntil = upToDate ? agenda.now() + Timings.RIVAL_ELECTION.toNanos() : 0;
         learn(asked.term());
         boolean granted = asked.term() == disk.term && upToDate
                 && (disk.votedFor == null || disk.votedFor.equals(from));

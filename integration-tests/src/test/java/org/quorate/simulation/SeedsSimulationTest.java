@@ -251,6 +251,12 @@ class SeedsSimulationTest {
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
+            // After a blackout, a follower deposed each new leader before that one's first heartbeat came.
+            "2913058426, 3",
+            // A hand-over failed, and the voters waited for the candidate whom they had refused.
+            "2913058952, 3",
+            // Simulator bug: the operator forced both nodes of a pair because a removed node was off.
+            "2913073102, 3",
             // A lagging node saw the move of what it had paused. The stop waited for a monitor for good.
             "2812700299, 2+1",
             // A restart by hand and a refresh in maintenance. The node then promised to kill it, unchecked.

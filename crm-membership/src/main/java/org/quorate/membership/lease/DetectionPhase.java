@@ -84,10 +84,11 @@ final class DetectionPhase {
 
     private static long suspectAt(HeartbeatStep step, Owner about) {
         long lastHeardAt = Math.max(step.book.lastHeardAt(about), step.detector.knownSince(about));
-        long silentAt = lastHeardAt + step.failureDetection();
         if (!(step.detector.leadership() instanceof Leadership.Leads)) {
-            return silentAt;
+            // After a blackout, a new leader's first entry can come before its first heartbeat.
+            return Math.max(lastHeardAt, step.detector.since()) + step.failureDetection();
         }
+        long silentAt = lastHeardAt + step.failureDetection();
         long dueAt = Math.max(silentAt, step.contact.regainedAt() + AFTER_OUTAGE * step.failureDetection());
         long nodeSilentAt = step.book.lastHeardAt(new Owner(about.node(), Incarnation.NONE))
                 + step.failureDetection();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -79,8 +80,8 @@ final class LeaderChanges {
      * Starts an election without a pre-vote, which is safe because votes still decide. Ratis' public request
      * for this is refused after any failed election, so this calls the method behind it.
      */
-    void stand(NodeName silentLeader, long term, RivalElection rival) {
-        if (!awaitOpenElections(rival)) {
+    void stand(NodeName silentLeader, long term, BooleanSupplier isRivalUnderWay) {
+        if (!awaitOpenElections(isRivalUnderWay)) {
             return;
         }
         try {
@@ -108,11 +109,11 @@ final class LeaderChanges {
      *
      * @return false if another election has begun meanwhile
      */
-    private boolean awaitOpenElections(RivalElection rival) {
+    private boolean awaitOpenElections(BooleanSupplier isRivalUnderWay) {
         var info = division.getInfo();
         long term = info.getCurrentTerm();
         long until = System.nanoTime() + RatisAgreedLog.REQUEST_TIMEOUT.toNanos();
-        while ((info.isCandidate() || (info.getLeaderId() == null && rival.mayBeUnderWay(System.nanoTime())))
+        while ((info.isCandidate() || (info.getLeaderId() == null && isRivalUnderWay.getAsBoolean()))
                 && System.nanoTime() - until < 0) {
             LockSupport.parkNanos(CANDIDACY_POLL.toNanos());
         }

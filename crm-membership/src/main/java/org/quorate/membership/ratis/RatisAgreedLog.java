@@ -251,7 +251,8 @@ public final class RatisAgreedLog implements LogControl {
 
     @Override
     public void stand(NodeName silentLeader, long term) {
-        leaderChanges.stand(silentLeader, term, started.rival());
+        leaderChanges.stand(silentLeader, term,
+                () -> started.rival().mayBeUnderWay(logEnd(), System.nanoTime()));
     }
 
     VoterMarker marker() {
