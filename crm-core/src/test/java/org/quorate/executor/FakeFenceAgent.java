@@ -26,6 +26,8 @@ final class FakeFenceAgent {
             *action=status*) exit 2 ;;
             *action=list*) cat "$here/hosts"; exit ;;
             *mode=fail*) echo "no such plug" >&2; exit 1 ;;
+            # The agents' library gives up on a slow device, unless it knows its caller to have a timeout.
+            *mode=slow*) [ "$PCMK_service" = pacemaker-fenced ] || exit 1 ;;
             *mode=hang*) sleep 1000 ;;
             esac
             """;

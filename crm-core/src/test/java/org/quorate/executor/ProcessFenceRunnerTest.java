@@ -94,6 +94,12 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
+    void liftsTheAgentsOwnLimitsOnASlowDevice() {
+        assertThat(fence(FenceAction.OFF, Map.of("mode", "slow"), Duration.ofSeconds(20)))
+                .isInstanceOf(FenceOutcome.Done.class);
+    }
+
+    @Test
     void killsAnAgentThatHangs() {
         var outcome = fence(FenceAction.OFF, Map.of("mode", "hang"), Duration.ofMillis(500));
 

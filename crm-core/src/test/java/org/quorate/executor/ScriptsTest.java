@@ -104,6 +104,16 @@ class ScriptsTest {
         assertThat(run("heartbeat:web", PROMOTE, Map.of()).code()).isEqualTo(ExitCode.UNIMPLEMENTED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"systemd:db@15-main, db@.service", "service:db@15-main.service, db@.service",
+            "systemd:db@one.socket, db@.socket", "service:db, db.service", "systemd:db.mount, db.mount"})
+    void aUnitIsFoundByItsFileOrItsTemplate(String agent, String file) throws IOException {
+        script("systemd/system/" + file, "");
+
+        assertThat(shop.executor.catalog().metadata(AgentName.parse(agent).orElseThrow()))
+                .isInstanceOf(AgentCatalog.Lookup.Found.class);
+    }
+
     @Test
     void scriptsAreFoundAndDescribed() throws IOException {
         script("ha.d/resource.d/web", "exit 0");

@@ -89,6 +89,20 @@ class IPaddrTest {
                         .hasSizeGreaterThan(6));
     }
 
+    /** Hosts drop their default route through a router that announces without the flag (RFC 4861). */
+    @ParameterizedTest
+    @CsvSource({"0,20", "1,a0"})
+    void anIpv6RouterSaysThatItIsOne(int forwarding, String flags) {
+        assertThat(node.run("echo " + forwarding + " >/proc/sys/net/ipv6/conf/v0/forwarding").text())
+                .isEmpty();
+        listen();
+
+        node.agent("IPaddr", "start", "ip=fd00:9::5");
+
+        await().atMost(Duration.ofSeconds(10)).untilAsserted(
+                () -> assertThat(heard()).contains(flags + "000000fd000009000000000000000000000005"));
+    }
+
     @Test
     void announcesNoMoreOnceTheAddressHasMovedOn() throws IOException {
         listen();

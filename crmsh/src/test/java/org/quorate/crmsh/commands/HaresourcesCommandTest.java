@@ -85,7 +85,7 @@ class HaresourcesCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"on, VM1", "off, VM2", "legacy, VM1"})
+    @CsvSource({"on, VM1", "off, VM2", "OFF, VM2", "legacy, VM1"})
     void aGroupFailsBackAsSetInHaCf(String failback, String expected) throws IOException {
         var started = importAndStart(WEB, "node VM1 VM2\nauto_failback " + failback + "\n", "");
         assertThat(screen.out).contains("  httpd                Started on VM1");

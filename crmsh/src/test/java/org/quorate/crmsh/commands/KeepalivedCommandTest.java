@@ -3,6 +3,7 @@ package org.quorate.crmsh.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,6 +120,28 @@ class KeepalivedCommandTest extends KeepalivedImporting {
         assertThat(screen.err).noneMatch(line -> line.contains("left out"));
         assertThat(String.join("\n", screen.out)).contains("ip=10.0.0.9", "cidr_netmask=24", "VI_1 150: n1",
                 "VI_1 100: n2");
+    }
+
+    @Test
+    void aCommentMayBeInLatin1() throws IOException {
+        var conf = Files.writeString(folder.resolve("n1.conf"),
+                "! für die Prüfung\n" + instance("MASTER", 100, "nopreempt # Rückfall"),
+                StandardCharsets.ISO_8859_1);
+
+        assertThat(crm("import", "keepalived", "n1=" + conf)).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
+        assertThat(String.join("\n", screen.out)).contains("ip=10.0.0.9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, includes itself", "40, are nested more than"})
+    void includesWithoutAnEndAreRefusedWithTheCause(int files, String cause) throws IOException {
+        for (int number = 0; number < files; number++) {
+            file(number + ".conf", "include " + (number + 1) % files + ".conf\n");
+        }
+
+        assertThat(crm("import", "keepalived", "n1=" + folder.resolve("0.conf")))
+                .isNotEqualTo(ExitStatus.DONE);
+        assertThat(String.join("\n", screen.err)).containsOnlyOnce(cause);
     }
 
     /** keepalived uses no shell, so what a shell would change is quoted. */

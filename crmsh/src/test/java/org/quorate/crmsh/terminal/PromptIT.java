@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -198,6 +199,8 @@ class PromptIT {
             assertThat(home.resolve("quorate/crm-history")).content().contains("quit").doesNotContain(
                     "unseen",
                     "typed");
+            assertThat(Files.getPosixFilePermissions(home.resolve("quorate/crm-history")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
     }
 
