@@ -136,4 +136,13 @@ class ElectionTest {
 
         assertThat(y.forget().passes(1000).sent(Z, Message.Renew.class)).hasSize(10);
     }
+
+    @Test
+    void aNewLeaderGetsDToBeHeard() {
+        var y = Scene.settled(Y).passes(3000)
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2))).forget();
+
+        assertThat(y.passes(499).sent(Z, Message.SilenceAsk.class)).isEmpty();
+        assertThat(y.passes(1).sent(Z, Message.SilenceAsk.class)).hasSize(1);
+    }
 }

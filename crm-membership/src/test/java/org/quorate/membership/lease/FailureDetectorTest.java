@@ -228,15 +228,6 @@ class FailureDetectorTest {
         assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
     }
 
-    @Test
-    void aNewLeaderGetsDToBeHeard() {
-        var y = Scene.settled(Y).passes(3000)
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2))).forget();
-
-        assertThat(y.passes(499).sent(Z, Message.SilenceAsk.class)).isEmpty();
-        assertThat(y.passes(1).sent(Z, Message.SilenceAsk.class)).hasSize(1);
-    }
-
     private static void confirmsSilence(Scene y) {
         y.sent(Z, Message.SilenceAsk.class).forEach(ask -> y.hears(Z, silent(ask.inquiry(), 30_000)));
     }
