@@ -61,14 +61,19 @@ public final class Owners {
         return status.withOwners(status.owners().stream()
                 .map(owner -> node != null && owner.is(run.node(), run.incarnation())
                         && owner.grantedBy().compareTo(by) <= 0
-                                ? covered(state, owner, isolationOf(state, node))
+                                ? covered(state, owner, run, isolationOf(state, node))
                                 : owner)
                 .toList());
     }
 
-    /** That an earlier instance escaped the guardian says nothing of this one, so it is examined anew. */
-    private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Isolation usual) {
-        if (state.hasGraces() && owner.isolation() == Isolation.NONE && usual != Isolation.NONE) {
+    /**
+     * That an earlier instance escaped the guardian says nothing of this one, so it is examined anew. So is
+     * one whose migration was cut short: the start finds it there, and it may have been restarted by hand.
+     */
+    private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Run by, Isolation usual) {
+        boolean isUnproved = owner.isolation() == Isolation.NONE
+                || (owner.isArriving() && by.task() == Work.Task.START);
+        if (state.hasGraces() && isUnproved && usual != Isolation.NONE) {
             return owner.isolatedBy(usual).on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
         }
         return owner.isArriving() ? owner.isolatedBy(usual) : owner;

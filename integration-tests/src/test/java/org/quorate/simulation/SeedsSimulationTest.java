@@ -282,6 +282,8 @@ class SeedsSimulationTest {
             // All nodes shut down during a live migration. Nobody stopped the service on the target, which
             // left and was no possible owner any more. Seed 10786 has no graces.
             "10314, 3", "10786, 3", "11137, 2+1",
+            // A service arrived, was restarted by hand in maintenance, and a start then promised to kill it.
+            "3013006662, 3",
             // Maintenance ended during a start that then failed, after a restart by hand.
             "2712526242, 3",
             // Simulator bug: a service that had arrived had a promise, although the log asked for fencing.
