@@ -66,10 +66,7 @@ public final class Owners {
                 .toList());
     }
 
-    /**
-     * That an earlier instance escaped the guardian says nothing of this one, so it is examined anew. So is
-     * one whose migration was cut short: the start finds it there, and it may have been restarted by hand.
-     */
+    /** An earlier escape says nothing of this instance, and an arrival may have been restarted by hand. */
     private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Run by, Isolation usual) {
         boolean isUnproved = owner.isolation() == Isolation.NONE
                 || (owner.isArriving() && by.task() == Work.Task.START);
