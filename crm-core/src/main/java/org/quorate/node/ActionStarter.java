@@ -7,18 +7,13 @@ import java.util.Optional;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
-import org.quorate.node.LocalState.Asked;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
 import org.quorate.state.OpRecord;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -144,6 +139,7 @@ final class ActionStarter {
      * <ul>
      * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
      * <li>A stop or demote waits for a running promote.
+     * <li>A stop or probe waits while a lost node may still migrate the resource here.
      * <li>A claim of an at-most-one resource waits for the lease rules, and a promotion for its terms.
      * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
      * lease ends.
@@ -163,10 +159,10 @@ final class ActionStarter {
         if (run.isProbe()) {
             return hasRoomForProbe(step, action) && step.holdsLease()
                     && !isBeingPromoted(step, run.resource())
-                    && !Reunion.holdsBack(step, run.resource());
+                    && !Reunion.holdsBack(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
         }
         if (run.bringsDown()) {
-            return !isBeingPromoted(step, run.resource());
+            return !isBeingPromoted(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
         }
         if (run.task() == Task.MIGRATE_TO) {
             return step.holdsLease();
@@ -174,7 +170,7 @@ final class ActionStarter {
         if (!isGated(step, run)) {
             return true;
         }
-        return step.holdsLease() && isFree(step, action, run)
+        return step.holdsLease() && TakeoverGate.isFree(step, action, run)
                 && (run.task() != Task.PROMOTE || TermsConfirmation.allowsPromotion(step, run.resource()));
     }
 
@@ -214,42 +210,6 @@ final class ActionStarter {
                         && run.resource().equals(resource) && begun.contains(action.id()));
     }
 
-    /** Whether no other possible owner remains, except lost ones that can no longer be active. */
-    private static boolean isFree(NodeStep step, Action action, Run run) {
-        var others = OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
-                .filter(owner -> !hasHandedOver(step, owner, action, run)).toList();
-        if (others.isEmpty()) {
-            return true;
-        }
-        if (others.stream().anyMatch(owner -> !owner.isLost())
-                || others.size() > TakeoverQuestion.MOST_OWNERS) {
-            return false;
-        }
-        var actions = step.state.actions();
-        var cleared = actions.cleared().get(action.id());
-        if (cleared != null && cleared.owners().containsAll(others)) {
-            return true;
-        }
-        var asked = actions.questions().get(action.id());
-        if (asked == null || !asked.owners().equals(others)) {
-            withdraw(step, action.id());
-            ask(step, action, others);
-        }
-        return false;
-    }
-
-    /**
-     * The source of a migration is no longer active when migrate_from is ready. That holds only for a member
-     * without a later grant. A source that was lost and is back is not fenced, so no wait for it would end.
-     */
-    private static boolean hasHandedOver(NodeStep step, PossibleOwner owner, Action taking, Run run) {
-        var source = step.cluster().nodes().get(owner.node());
-        boolean isBack = owner.requiresFencing() && source != null && source.isMember();
-        return run.task() == Task.MIGRATE_FROM && (!owner.isLost() || isBack)
-                && owner.node().value().equals(run.told().get(Run.SOURCE))
-                && owner.grantedBy().compareTo(taking.id()) < 0;
-    }
-
     /** Whether the transition still has the migrate_from, and its incarnation is still a member. */
     private static boolean isAwaited(NodeStep step, Run handing) {
         return step.cluster().progress().transition().actions().stream()
@@ -258,25 +218,5 @@ final class ActionStarter {
                                 .filter(node -> node.isMember()
                                         && node.incarnation().equals(run.incarnation()))
                                 .isPresent());
-    }
-
-    static void withdraw(NodeStep step, ActionId action) {
-        var asked = step.state.actions().questions().get(action);
-        if (asked != null) {
-            step.add(new NodeEffect.Withdraw(asked.question()));
-        }
-        step.state = step.state.withActions(step.state.actions().withdraw(action));
-    }
-
-    private static void ask(NodeStep step, Action action, List<PossibleOwner> others) {
-        var ticket = step.ticket();
-        var required = others.stream().mapToLong(PossibleOwner::lostAt).max().orElse(0);
-        var wait = others.stream().map(PossibleOwner::takeoverWait).max(Duration::compareTo)
-                .orElse(Duration.ZERO);
-        var owners = others.stream()
-                .map(owner -> new org.quorate.membership.Owner(owner.node(), owner.incarnation())).distinct()
-                .toList();
-        step.state = step.state.withActions(step.state.actions().ask(action.id(), new Asked(ticket, others)));
-        step.add(new NodeEffect.Ask(action.id(), new TakeoverQuestion(ticket, required, owners, wait)));
     }
 }

@@ -127,7 +127,7 @@ final class Reports {
         forgetStopped(step, open);
         for (var asked : step.state.actions().questions().keySet()) {
             if (!open.test(asked)) {
-                ActionStarter.withdraw(step, asked);
+                TakeoverGate.withdraw(step, asked);
             }
         }
         LogSubmissions.settle(step, open);

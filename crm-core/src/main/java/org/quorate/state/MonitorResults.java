@@ -59,8 +59,15 @@ final class MonitorResults {
                 && role(state, known, changed) != Role.PROMOTED;
     }
 
-    /** The role that a monitor expects. Between a refresh and its probe, only its own last result tells. */
+    /**
+     * The role that a monitor expects. Between a refresh and its probe, only its own last result tells. A
+     * resource without roles is expected started, even if its agent told a probe that it was promoted.
+     */
     private static Role role(ClusterState state, ResourceOnNode known, Command.MonitorChanged changed) {
+        if (state.hasGraces() && Results.roleBefore(known) == Role.PROMOTED
+                && !ProbeResults.isPromotable(state, changed.resource())) {
+            return Role.STARTED;
+        }
         var last = known.operations().get(changed.operation());
         return state.hasGraces() && known.activity() instanceof Activity.Unknown && last != null
                 && Results.isPromoted(last) ? Role.PROMOTED : Results.roleBefore(known);

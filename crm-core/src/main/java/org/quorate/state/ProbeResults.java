@@ -113,7 +113,7 @@ final class ProbeResults {
                 && !OtherOwner.promoted(state, instance).isEmpty();
     }
 
-    private static boolean isPromotable(ClusterState state, ResourceId resource) {
+    static boolean isPromotable(ClusterState state, ResourceId resource) {
         return state.configuration().cloneOf(resource).filter(Resource.Clone::isPromotable).isPresent();
     }
 

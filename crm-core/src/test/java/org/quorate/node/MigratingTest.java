@@ -9,7 +9,10 @@ import static org.quorate.state.Story.r;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.ExitCode;
+import org.quorate.membership.Owner;
 import org.quorate.model.Role;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
@@ -85,6 +88,27 @@ class MigratingTest {
         node.tell(new NodeEvent.LeaseEnded(i(1), "cut off"));
 
         assertThat(node.isolated()).isEqualTo("db");
+    }
+
+    /** The source may not know that it is lost, and still send the service. */
+    @ParameterizedTest
+    @ValueSource(strings = {"stop", "monitor"})
+    void theTargetReportsNothingStoppedWhileALostSourceMayStillAct(String action) {
+        story.started("n2", 1, "db");
+        story.adopt(fresh(half(Task.MIGRATE_TO, "n2", "n2", "n1")),
+                fresh(half(Task.MIGRATE_FROM, "n1", "n2", "n1"), 1));
+        story.apply(Story.lost("n2", 1));
+        story.adopt(fresh(action.equals("stop") ? Story.stop("n1", 1, "db") : Story.probe("n1", 1, "db")));
+
+        node.observeState();
+
+        assertThat(node.begun()).isEmpty();
+        var question = node.all(NodeEffect.Ask.class).getFirst().question();
+        assertThat(question.owners()).containsExactly(new Owner(n("n2"), i(1)));
+
+        node.tell(new NodeEvent.TakeoverCleared(story.action(1).id(), question.id()));
+
+        assertThat(node.begun()).isEqualTo(action + " db");
     }
 
     @Test

@@ -62,8 +62,8 @@ final class SimulatedEffects {
             case NodeEffect.StartMonitor(var ticket, var call, var interval) ->
                 executor.watch(ticket, call, interval, (outcome, took) -> {
                     machine.world().ended(machine, call, outcome);
-                    scores.ended(call, outcome);
-                    daemon.loops().offer(new NodeEvent.MonitorReported(ticket, outcome, took));
+                    scores.ended(call, outcome,
+                            () -> daemon.loops().offer(new NodeEvent.MonitorReported(ticket, outcome, took)));
                 });
             case NodeEffect.CancelMonitor(var ticket) -> executor.unwatch(ticket);
             case NodeEffect.Submit submit when submit.command() instanceof Command.NodeJoined ->
@@ -112,8 +112,8 @@ final class SimulatedEffects {
         machine.world().begins(machine, action, call);
         executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED, (outcome, took) -> {
             machine.world().ended(machine, call, outcome);
-            scores.ended(call, outcome);
-            daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took));
+            scores.ended(call, outcome,
+                    () -> daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took)));
         });
     }
 

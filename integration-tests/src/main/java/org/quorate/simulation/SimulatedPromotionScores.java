@@ -2,6 +2,7 @@ package org.quorate.simulation;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
@@ -23,10 +24,25 @@ final class SimulatedPromotionScores {
         this.daemon = daemon;
     }
 
-    /** Updates the score after every action. An unchanged score is not written. */
-    void ended(AgentCall call, AgentOutcome outcome) {
+    /**
+     * Updates the score after every action. An unchanged score is not written.
+     *
+     * @param exit ends the agent. A probe waits for its write, as crm_master does. Other actions do not, so
+     *     that the DC also sees scores that come late.
+     */
+    void ended(AgentCall call, AgentOutcome outcome, Runnable exit) {
+        var write = change(call, outcome);
+        if (write.isPresent() && call.action() == AgentAction.MONITOR && !call.isRecurring()) {
+            daemon.submit(write.get(), LIMIT, _ -> exit.run());
+        } else {
+            write.ifPresent(command -> daemon.submit(command, LIMIT, _ -> {}));
+            exit.run();
+        }
+    }
+
+    private Optional<Command> change(AgentCall call, AgentOutcome outcome) {
         if (!daemon.machine().world().hasRoles(new ResourceId(call.resource()))) {
-            return;
+            return Optional.empty();
         }
         boolean runs = call.action() != AgentAction.STOP
                 && (outcome.code() == ExitCode.OK || outcome.code() == ExitCode.PROMOTED);
@@ -34,10 +50,10 @@ final class SimulatedPromotionScores {
         var name = PREFIX + call.resource();
         var known = daemon.state().nodes().get(daemon.name());
         if (known == null || !(runs || isGone) || known.attributes().containsKey(name) == runs) {
-            return;
+            return Optional.empty();
         }
-        daemon.submit(new Command.SetAttributes("score-" + daemon.name() + daemon.lifeNumber() + "-" + ++keys,
-                daemon.name(), daemon.loops().local().mine(), new TreeMap<>(Map.of(name, runs ? "10" : "")),
-                Duration.ZERO, daemon.wall()), LIMIT, _ -> {});
+        var key = "score-" + daemon.name() + daemon.lifeNumber() + "-" + ++keys;
+        return Optional.of(new Command.SetAttributes(key, daemon.name(), daemon.loops().local().mine(),
+                new TreeMap<>(Map.of(name, runs ? "10" : "")), Duration.ZERO, daemon.wall()));
     }
 }

@@ -251,6 +251,10 @@ class SeedsSimulationTest {
     @Listed("fixed seed")
     @ParameterizedTest(name = "{0} on {1} nodes")
     @CsvSource({
+            // A primitive told its probe that it was promoted. Its healthy monitor then counted as failed.
+            "3013015543, 2+1",
+            // Simulator bug: a probe ended before the score that its agent had written was agreed.
+            "3013009087, 2+1",
             // After a blackout, a follower deposed each new leader before that one's first heartbeat came.
             "2913058426, 3",
             // A hand-over failed, and the voters waited for the candidate whom they had refused.
@@ -282,6 +286,8 @@ class SeedsSimulationTest {
             // All nodes shut down during a live migration. Nobody stopped the service on the target, which
             // left and was no possible owner any more. Seed 10786 has no graces.
             "10314, 3", "10786, 3", "11137, 2+1",
+            // The source was declared lost with a lease. The target was stopped, and the service then came.
+            "3013014177, 2+1", "3013054083, 2+1",
             // A service arrived, was restarted by hand in maintenance, and a start then promised to kill it.
             "3013006662, 3",
             // Maintenance ended during a start that then failed, after a restart by hand.
