@@ -25,6 +25,7 @@ final class HealsInTime implements Invariant {
             .flatMap(Arrays::stream).toList();
 
     private long dcSeenAt;
+    private long backsOffUntil;
     private long nextLook = ScenarioRunner.BOOT;
 
     @Override
@@ -41,7 +42,10 @@ final class HealsInTime implements Invariant {
         if (world.machines().stream().anyMatch(HealsInTime::isDc)) {
             dcSeenAt = now;
         }
-        long healed = world.disturbedUntil();
+        if (now <= world.disturbedUntil() && now > dcSeenAt + HANDING_OVER && countsARemovedVoter(world)) {
+            backsOffUntil = now + BACKING_OFF;
+        }
+        long healed = Math.max(world.disturbedUntil(), backsOffUntil);
         if (now > healed + DC_WITHIN) {
             require(now < dcSeenAt + HANDING_OVER,
                     () -> "there is no DC, and nothing was in the way since " + healed / 1e9);
@@ -56,6 +60,13 @@ final class HealsInTime implements Invariant {
                         () -> "nothing was in the way since " + healed / 1e9 + ": " + late.getMessage());
             }
         }
+    }
+
+    /** A majority of the voters then stands for election in vain, because Raft's majority is larger. */
+    private static boolean countsARemovedVoter(World world) {
+        var voters = world.log().newestVoters();
+        return voters.stream()
+                .anyMatch(voter -> !voters.containsAll(world.machine(voter).disk().peers().keySet()));
     }
 
     private static boolean isDc(Machine machine) {

@@ -286,8 +286,6 @@ class SeedsSimulationTest {
             // All nodes shut down during a live migration. Nobody stopped the service on the target, which
             // left and was no possible owner any more. Seed 10786 has no graces.
             "10314, 3", "10786, 3", "11137, 2+1",
-            // The source was declared lost with a lease. The target was stopped, and the service then came.
-            "3013014177, 2+1", "3013054083, 2+1",
             // A service arrived, was restarted by hand in maintenance, and a start then promised to kill it.
             "3013006662, 3",
             // Maintenance ended during a start that then failed, after a restart by hand.
@@ -338,6 +336,18 @@ class SeedsSimulationTest {
         var scenario = Scenario.draw(seed, ClusterShape.of(shape).orElseThrow()).migrating();
 
         assertThat(ScenarioRunner.run(scenario, Trace.Reader.NOBODY).violation()).isEmpty();
+    }
+
+    /** Seeds that found a bug around a lost node, with {@code --migrating 1}. */
+    @Listed("fixed seed")
+    @ParameterizedTest(name = "{0} on {1} nodes")
+    @CsvSource({
+            // The source was declared lost with a lease. The target was stopped, and the service then came.
+            "3013014177, 2+1", "3013054083, 2+1",
+            // Simulator bug: it expected a DC at once after elections had failed during a removal.
+            "3213005352, 3"})
+    void whatASeedWithMigrationAndALossOnceFoundStaysMended(long seed, String shape) {
+        whatASeedWithMigrationOnceFoundStaysMended(seed, shape);
     }
 
     /** These seeds were found without graces. They must also pass with them. */
