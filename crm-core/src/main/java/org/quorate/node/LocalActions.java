@@ -44,11 +44,6 @@ public record LocalActions(Set<ActionId> begun, Set<ActionId> succeeded, Set<Act
         return begun.contains(id) || succeeded.contains(id) || failed.contains(id);
     }
 
-    /** Whether any action is running, or has a result that is not yet in the log. */
-    boolean isAnyOnItsWay() {
-        return !begun.isEmpty() || !succeeded.isEmpty() || !failed.isEmpty();
-    }
-
     LocalActions begin(ActionId id, String digest) {
         return new LocalActions(with(begun, id), succeeded, failed, questions, withoutKey(cleared, id),
                 digest.isEmpty() ? digests : withKey(digests, id, digest), started);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +50,8 @@ import org.quorate.state.Warrant;
 /** An in-process daemon that applies commands with the real code, without a log. */
 public final class FakeControl implements ClusterControl {
 
-    ClusterHistory history = HistoryStore.open(Path.of("no-history"), InstantSource.system());
+    ClusterHistory history = HistoryStore.open(Path.of("target", "histories", UUID.randomUUID().toString()),
+            InstantSource.system());
 
     static final NodeName N1 = new NodeName("n1");
     static final NodeName N2 = new NodeName("n2");

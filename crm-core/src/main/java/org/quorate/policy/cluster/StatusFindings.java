@@ -48,10 +48,6 @@ public final class StatusFindings {
         }
     }
 
-    public void notActiveOn(Node node) {
-        active = active.stream().filter(other -> other != node).toList();
-    }
-
     /** Whether its state on a node is known, so that no probe is needed there. */
     public boolean isKnownOn(Node node) {
         return known.get(node.number());

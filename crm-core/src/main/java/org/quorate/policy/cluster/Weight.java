@@ -69,11 +69,6 @@ public final class Weight {
         score = changed;
     }
 
-    /** Sets the score without a reason. Use it only for scores that are never explained. */
-    public void setSilently(Score changed) {
-        score = changed;
-    }
-
     private void note(Reason reason, Score part) {
         notes = new Note(notes, new Part(reason, part));
     }
