@@ -86,7 +86,7 @@ public final class HoldRule {
         if (isOwner && isGivenBack(id, hold, activity)) {
             return Optional.of(hold(id, hold.stage() == Stage.RELEASED ? Stage.RUNNING : hold.stage()));
         }
-        if (activity instanceof Activity.Inactive || (isKnown && hold.holding() == Holding.INSTANCE)
+        if (held.wasSeenStopped(id) || (isKnown && hold.holding() == Holding.INSTANCE)
                 || (isKnown && !isOwner && hold.stage() != Stage.PAUSED)
                 || (hold.stage() == Stage.RELEASED && cluster.definition(id).isEmpty())) {
             return Optional.empty();
