@@ -328,7 +328,7 @@ public final class ClusterUnderTest implements AutoCloseable {
                 var kernel = machine.kernelLog();
                 words.append(machine.isAlive() ? "\nThe machine is on:\n" : "\nThe machine is off:\n")
                         .append(String.join("\n",
-                                kernel.subList(Math.max(0, kernel.size() - 15), kernel.size())));
+                                kernel.subList(Math.max(0, kernel.size() - 120), kernel.size())));
             }
         }
         return words.toString();
