@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 
 /** Tests fence devices on a running cluster, with a power switch that the test controls. */
@@ -153,11 +154,19 @@ class FencingIT {
                 .containsKey("disk") && !view.places().get("disk").equals(cut.name()) && view.isSettled());
         assertThat(power.asked()).contains("off " + cut.name() + " " + cut.name())
                 .doesNotContain("on " + cut.name() + " " + cut.name());
-        test.awaitView("it is back", ClusterUnderTest.RECOVERY,
-                view -> view.isMember(cut.name()) && view.isSettled());
-        test.cluster().crm(cut, "resource", "move", "disk", cut.name());
-        assertThat(test.resource("disk").list("failed", each -> each))
-                .anySatisfy(failure -> assertThat(failure.text("why")).contains("reboot it"));
+        // A move is judged and awaited by the node that is asked. Any node's log may lag behind another's.
+        test.await("it knows that it is back", ClusterUnderTest.RECOVERY,
+                () -> test.cluster().status(cut).map(View::of)
+                        .filter(view -> view.isMember(cut.name()) && view.isSettled()
+                                && !view.servicesOn(cut.name()).contains("disk"))
+                        .isPresent());
+        var refused = test.cluster().crm(cut, "resource", "move", "disk", cut.name());
+        assertThat(refused.exit()).as(refused.text()).isOne();
+        test.await("the status asks for a reboot; the move said: " + refused.text(),
+                ClusterUnderTest.RECOVERY,
+                () -> test.resource("disk").list("failed", failure -> failure.text("why", "")).stream()
+                        .anyMatch(why -> why.contains("reboot it")));
+        assertThat(power.asked()).doesNotContain("on " + cut.name() + " " + cut.name());
 
         cut.kill9();
         test.mend();
