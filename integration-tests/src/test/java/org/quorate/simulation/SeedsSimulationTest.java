@@ -346,7 +346,7 @@ class SeedsSimulationTest {
     @CsvSource({
             // The source was declared lost with a lease. The target was stopped, and the service then came.
             "3013014177, 2+1", "3013054083, 2+1",
-            // Simulator bug: it expected a DC at once after elections had failed during a removal.
+            // A known limit: elections that failed while a voter was removed delay the next DC.
             "3213005352, 3"})
     void whatASeedWithMigrationAndALossOnceFoundStaysMended(long seed, String shape) {
         whatASeedWithMigrationOnceFoundStaysMended(seed, shape);
