@@ -1,5 +1,10 @@
 package org.quorate.simulation;
 
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.ClusterState;
+import org.quorate.membership.NodeName;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
@@ -22,8 +27,24 @@ final class ActiveUnderLease implements Invariant {
      */
     private boolean isUnpromised;
 
+    /** The arrivals that were started in place, until their node has proved that it can kill them. */
+    private final Set<Instance> unproved = new HashSet<>();
+
+    private record Instance(ResourceId resource, NodeName node) {
+
+        boolean isWaitedFor(ClusterState state) {
+            return StoredTerms.waitedFor(state, resource, node).isPresent()
+                    || state.resource(resource).owners().stream()
+                            .noneMatch(owner -> owner.node().equals(node));
+        }
+    }
+
     @Override
     public void agreed(World world, Agreed entry) {
+        entry.before().resources().forEach((id, status) -> status.owners().stream()
+                .filter(PossibleOwner::isArriving).map(owner -> new Instance(id, owner.node()))
+                .filter(arrival -> hasNoTerms(entry.after(), arrival)).forEach(unproved::add));
+        unproved.removeIf(instance -> instance.isWaitedFor(entry.after()));
         isUnpromised |= switch (entry.command()) {
             case Command.TermsTaken taken -> taken.unguarded().stream()
                     .anyMatch(id -> world.cib() == SimulatedCib.MIGRATING
@@ -32,6 +53,12 @@ final class ActiveUnderLease implements Invariant {
             case Command.ActionResult _,Command.ActionResults _ -> hasFoundAnOwner(entry);
             default -> false;
         };
+    }
+
+    private static boolean hasNoTerms(ClusterState state, Instance arrival) {
+        return state.hasGraces() && state.resource(arrival.resource()).owners().stream()
+                .anyMatch(owner -> owner.node().equals(arrival.node()) && !owner.isArriving()
+                        && owner.terms().newest().isEmpty());
     }
 
     private static boolean hasFoundAnOwner(Agreed entry) {
@@ -72,6 +99,7 @@ final class ActiveUnderLease implements Invariant {
         var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
         boolean isKilled = family.stream()
                 .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))
+                && !unproved.contains(new Instance(resource, machine.name()))
                 && world.happenings().of(FaultEffect.ESCAPED) == 0 && !isUnpromised;
         long configured = isKilled ? world.longestGrace().withPlannedWork() : Promise.FOR_EVER;
         long stored = StoredTerms.waitedFor(state, resource, machine.name())
