@@ -1,5 +1,7 @@
 package org.quorate.executor;
 
+import java.time.Instant;
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * boot.
  *
  * <p>A node that was fenced since then is not unfenced until it reboots. It may still hold unwritten data, or
- * write late.
+ * write late. The file names the node's last fencing at that time, so no two machines' clocks are compared.
  */
 final class Unfencing {
 
@@ -73,11 +75,12 @@ final class Unfencing {
         var mark = folder.resolve(device.id() + ".on");
         try {
             if (Files.exists(mark)) {
-                if (Files.getLastModifiedTime(mark).toInstant().isBefore(call.admission().cutOffAt())) {
+                var lines = Files.readAllLines(mark);
+                if (isCutOffSince(mark, lines, call.admission().cutOffAt())) {
                     return Optional.of(
                             "this node was cut off by fencing and has not been restarted since; reboot it");
                 }
-                if (Files.readString(mark).equals(definition(device))) {
+                if (lines.contains(definition(device))) {
                     return Optional.empty();
                 }
             }
@@ -88,12 +91,19 @@ final class Unfencing {
             }
             LOG.info("unfenced device={} node={}", device.id(), node);
             Files.createDirectories(folder);
-            Files.writeString(mark, definition(device));
+            Files.writeString(mark, definition(device) + "\n" + call.admission().cutOffAt());
             return Optional.empty();
         } catch (IOException e) {
             return Optional
                     .of("cannot record that " + device.id() + " has unfenced this node: " + e.getMessage());
         }
+    }
+
+    /** The file of an earlier release has only the definition, and its age must do. */
+    private static boolean isCutOffSince(Path mark, List<String> lines, Instant cutOffAt) throws IOException {
+        return lines.size() < 2
+                ? Files.getLastModifiedTime(mark).toInstant().isBefore(cutOffAt)
+                : !cutOffAt.equals(Instant.EPOCH) && !lines.get(1).equals(cutOffAt.toString());
     }
 
     private static String definition(FenceDevice device) {

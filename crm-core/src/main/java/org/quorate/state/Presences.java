@@ -1,7 +1,8 @@
 package org.quorate.state;
 
+import java.util.stream.Stream;
+import java.util.Optional;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
@@ -190,12 +191,18 @@ final class Presences {
                 known.withPresence(Presence.LOST, fencing.at(), state.position().index())), fencing);
     }
 
+    /**
+     * With graces, a node's last success outlasts the history: a node that was cut off from its storage is
+     * not unfenced before it has rebooted.
+     */
     static ClusterState noted(ClusterState state, Fencing fencing) {
         var fencings = new ArrayList<>(state.fencings());
         fencings.add(fencing);
-        return state.withFencings(
-                List.copyOf(
-                        fencings.subList(Math.max(0, fencings.size() - Fencing.HISTORY), fencings.size())));
+        var recent = Fencing.recent(fencings);
+        var lasting = fencings.subList(0, fencings.size() - recent.size()).stream()
+                .filter(old -> state.hasGraces() && state.nodes().containsKey(old.target())
+                        && Fencing.lastSuccess(fencings, old.target()).equals(Optional.of(old)));
+        return state.withFencings(Stream.concat(lasting.distinct(), recent.stream()).toList());
     }
 
     /** Ends an incarnation. Its actions are abandoned, and its resource histories are dropped. */

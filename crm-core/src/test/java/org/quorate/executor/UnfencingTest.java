@@ -1,5 +1,6 @@
 package org.quorate.executor;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,12 +24,14 @@ import org.quorate.model.AgentName;
 
 class UnfencingTest {
 
+    private Path root;
     private ExecutorFixture shop;
     private FakeFenceAgent device;
     private AgentName service;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
+        root = folder;
         device = new FakeFenceAgent(folder.resolve("fence"));
         device.canDo("<action name=\"off\"/><action name=\"on\" automatic=\"1\" on_target=\"1\"/>");
         shop = ExecutorFixture.withFenceAgents(folder, folder.resolve("fence"));
@@ -77,6 +80,38 @@ class UnfencingTest {
 
         assertThat(outcome).isInstanceOfSatisfying(AgentOutcome.Exited.class,
                 exited -> assertThat(exited.exitReason()).contains("reboot it"));
+        assertThat(device.asked()).hasSize(1);
+    }
+
+    @Test
+    void doesNotUnfenceANodeThatWasFencedByASlowClock() throws IOException {
+        start(Instant.EPOCH, Map.of());
+
+        var outcome = start(Instant.now().minus(Duration.ofHours(1)), Map.of("devices", "/dev/new"));
+
+        assertThat(outcome.code()).isEqualTo(ExitCode.ERROR);
+        assertThat(device.asked()).hasSize(1);
+    }
+
+    @Test
+    void keepsStartingAfterARebootAlthoughAFastClockTimedTheFencing() throws IOException {
+        var fenced = Instant.now().plus(Duration.ofHours(1));
+        start(fenced, Map.of());
+
+        assertThat(start(fenced, Map.of()).code()).isEqualTo(ExitCode.OK);
+        assertThat(device.asked()).hasSize(1);
+    }
+
+    @Test
+    void readsTheRecordOfAnEarlierRelease() throws IOException {
+        start(Instant.EPOCH, Map.of());
+        try (var marks = Files.find(root, 9, (path, _) -> path.endsWith("scsi.on"))) {
+            var mark = marks.findFirst().orElseThrow();
+            Files.writeString(mark, Files.readAllLines(mark).getFirst());
+        }
+
+        assertThat(start(Instant.now().minusSeconds(600), Map.of()).code()).isEqualTo(ExitCode.OK);
+        assertThat(start(Instant.now().plusSeconds(600), Map.of()).code()).isEqualTo(ExitCode.ERROR);
         assertThat(device.asked()).hasSize(1);
     }
 

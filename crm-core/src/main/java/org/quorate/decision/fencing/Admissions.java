@@ -13,7 +13,6 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Fencing;
-import org.quorate.state.Progress;
 
 /** Finds the fence devices that may have to unfence a node before a resource starts on it. */
 public final class Admissions {
@@ -38,9 +37,7 @@ public final class Admissions {
                 .map(device -> devices.device(device, facts))
                 .filter(device -> device.covers(node.value()) != org.quorate.agent.FenceDevice.Cover.NO)
                 .toList();
-        var cutOff = state.fencings().stream().filter(fencing -> fencing.target().equals(node))
-                .filter(fencing -> fencing.ending() == Progress.Ending.SUCCEEDED).map(Fencing::at)
-                .max(Instant::compareTo).orElse(Instant.EPOCH);
+        var cutOff = Fencing.lastSuccess(state.fencings(), node).map(Fencing::at).orElse(Instant.EPOCH);
         return new Admission(able, cutOff);
     }
 

@@ -30,7 +30,7 @@ record FenceSeries(int failed, long turn, Instant next) {
     private static final int MOST_DOUBLINGS = 10;
 
     static FenceSeries of(Situation situation, NodeName target, List<FenceMethod> means) {
-        var history = situation.state().fencings();
+        var history = Fencing.recent(situation.state().fencings());
         var since = Optional.ofNullable(situation.state().nodes().get(target)).map(node -> node.since())
                 .orElse(Instant.MAX);
         var failed = history.stream().filter(fencing -> fencing.target().equals(target)
