@@ -122,8 +122,9 @@ public final class ApiServer implements AutoCloseable {
 
     /** Idle clients must not keep others out. */
     private boolean dropOldestIdle() {
+        long now = System.nanoTime();
         var oldest = open.stream().filter(ServerConnection::isWaiting)
-                .max(Comparator.comparing(ServerConnection::waited));
+                .max(Comparator.comparing(connection -> connection.waited(now)));
         oldest.ifPresent(connection -> {
             open.remove(connection);
             connection.close();

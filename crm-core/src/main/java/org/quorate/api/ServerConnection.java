@@ -89,7 +89,6 @@ final class ServerConnection implements AutoCloseable {
     }
 
     private boolean serveOne(Handler handler) throws IOException {
-        waitingSince = System.nanoTime();
         Optional<Head> head;
         var body = new byte[0];
         try {
@@ -279,12 +278,13 @@ final class ServerConnection implements AutoCloseable {
         return !answering;
     }
 
-    Duration waited() {
-        return Duration.ofNanos(System.nanoTime() - waitingSince);
+    /** How long it has made no progress at {@code now}, a reading of {@link System#nanoTime}. */
+    Duration waited(long now) {
+        return Duration.ofNanos(now - waitingSince);
     }
 
     void closeIfIdle(Duration idle) {
-        if (isWaiting() && waited().compareTo(idle) > 0) {
+        if (isWaiting() && waited(System.nanoTime()).compareTo(idle) > 0) {
             close();
         }
     }

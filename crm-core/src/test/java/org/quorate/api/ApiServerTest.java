@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -193,8 +194,9 @@ class ApiServerTest {
 
     @Test
     void idleConnectionsKeepNobodyOut() throws IOException {
-        var clients = new ArrayList<RawClient>();
-        for (int i = 0; i < CONNECTIONS; i++) {
+        // The first one never speaks. Of two that were answered, either may have finished last.
+        var clients = new ArrayList<>(List.of(new RawClient(socket)));
+        for (int i = 1; i < CONNECTIONS; i++) {
             var client = new RawClient(socket);
             clients.add(client);
             assertThat(client.get("/v1/log").status()).isEqualTo(200);
