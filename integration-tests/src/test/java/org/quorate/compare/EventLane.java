@@ -4,11 +4,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Events that happen to one cluster, one after the other. */
-record EventLane(ComparedService service, List<ComparedEvent> events) {
+/**
+ * Events that happen to one cluster, one after the other.
+ *
+ * @param takesTurns whether each product has the machine to itself
+ */
+record EventLane(ComparedService service, List<ComparedEvent> events, boolean takesTurns) {
 
     EventLane {
         events = List.copyOf(events);
+    }
+
+    EventLane(ComparedService service, List<ComparedEvent> events) {
+        this(service, events, false);
     }
 
     String title(ComparedEvent event) {
@@ -20,7 +28,7 @@ record EventLane(ComparedService service, List<ComparedEvent> events) {
         return new EventLane(service, events.stream().filter(event -> {
             var title = words(title(event));
             return Stream.of(choices.split(",", -1)).anyMatch(choice -> title.containsAll(words(choice)));
-        }).toList());
+        }).toList(), takesTurns);
     }
 
     private static List<String> words(String text) {

@@ -17,14 +17,15 @@ final class EventRounds {
     private EventRounds() {}
 
     static List<List<EventLane>> all() {
-        return List.of(List.of(fineFigures()), List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()),
-                List.of(pair()),
+        return List.of(List.of(new EventLane(NGINX, List.of(IdleCost.event()))), List.of(outagesOfNginx()),
+                List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()), List.of(pair()),
                 List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
     }
 
-    private static EventLane fineFigures() {
-        return new EventLane(NGINX, List.of(IdleCost.event(), OutageEvents.powerLossOfNginx(),
-                OutageEvents.serverKilled(3), OutageEvents.plannedMove(3)));
+    /** Mending the other product's cluster takes the processors for longer than these outages last. */
+    private static EventLane outagesOfNginx() {
+        return new EventLane(NGINX, List.of(OutageEvents.powerLossOfNginx(), OutageEvents.serverKilled(3),
+                OutageEvents.plannedMove(3)), true);
     }
 
     /** A node has 2 s of its grace left to come back in, so other lanes must not take its processors. */

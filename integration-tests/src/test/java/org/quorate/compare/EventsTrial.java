@@ -39,9 +39,14 @@ class EventsTrial {
         var table = new EventTable(lanes, products, ProgressPrinter::say);
 
         for (var round : rounds) {
-            play(round.stream()
-                    .flatMap(lane -> products.stream().map(each -> new LaneRun(lane, each, folder)))
-                    .toList(), table);
+            var turns = round.stream().anyMatch(EventLane::takesTurns)
+                    ? products.stream().map(List::of).toList()
+                    : List.of(products);
+            for (var turn : turns) {
+                play(round.stream()
+                        .flatMap(lane -> turn.stream().map(each -> new LaneRun(lane, each, folder)))
+                        .toList(), table);
+            }
         }
 
         if (asked.isBlank()) {
