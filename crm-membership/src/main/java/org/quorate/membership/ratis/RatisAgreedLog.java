@@ -89,8 +89,6 @@ public final class RatisAgreedLog implements LogControl {
                         || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)),
                 state.keys(), limits);
         var replies = new DurableReplies();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters,
-                (builder, _) -> builder.intercept(filter).intercept(replies));
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
@@ -103,6 +101,8 @@ public final class RatisAgreedLog implements LogControl {
             var mark = AppliedMark.open(settings.dataFolder(), marked);
             var machine = new RatisStateMachine(state, listener,
                     new RatisStateMachine.Life(clientId, token, mark, from, warrant));
+            GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder
+                    .intercept(new OrderlyRequests(machine::isClosing)).intercept(filter).intercept(replies));
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
                     .setProperties(properties).setParameters(parameters)

@@ -277,6 +277,10 @@ final class RatisStateMachine extends BaseStateMachine {
         isCloseExpected = true;
     }
 
+    boolean isClosing() {
+        return isCloseExpected;
+    }
+
     @Override
     public void close() throws IOException {
         getLifeCycle().checkStateAndClose(() -> {});
