@@ -6,17 +6,20 @@ import java.util.Map;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Configuration;
-import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
+import org.quorate.model.Constraint;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.ActionId;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
  * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same
  * machine if they are colocated. The second stops before the first. A service that crashed is not a
- * violation, nor is an unmanaged one, which counts as running where its probe failed.
+ * violation, nor is an unmanaged one, which counts as running where its probe failed. Nor is the stop that
+ * clears a possible owner, where the resource does not run and the log says so.
  */
 final class OrderHolds implements Invariant {
 
@@ -52,11 +55,17 @@ final class OrderHolds implements Invariant {
                                     areTogether(order, configuration), isOfPromotion));
                 } else if (first.contains(resource) && (isOfPromotion
                         ? call.action() == AgentAction.DEMOTE
-                        : call.action() == AgentAction.STOP)) {
+                        : call.action() == AgentAction.STOP
+                                && !isKnownAbsent(machine, living.state(), resource))) {
                     requireGone(machine, resource, then);
                 }
             }
         }
+    }
+
+    private static boolean isKnownAbsent(Machine machine, ClusterState state, ResourceId resource) {
+        return !machine.services().isActive(resource)
+                && state.resource(resource).on(machine.name()).activity() instanceof Activity.Inactive;
     }
 
     private static boolean areTogether(Constraint.Order order, Configuration configuration) {

@@ -348,6 +348,8 @@ class SeedsSimulationTest {
             "3013014177, 2+1", "3013054083, 2+1",
             // Simulator bug: an arrival that was started in place had a deadline before it had terms.
             "3313005513, 2+1",
+            // Simulator bug: the stop that cleared an inactive possible owner counted as out of order.
+            "3413035905, 2+1",
             // A known limit: elections that failed while a voter was removed delay the next DC.
             "3213005352, 3"})
     void whatASeedWithMigrationAndALossOnceFoundStaysMended(long seed, String shape) {
