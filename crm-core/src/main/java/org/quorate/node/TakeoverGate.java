@@ -26,12 +26,14 @@ final class TakeoverGate {
     /**
      * Whether a lost node may still migrate the resource here. The log has abandoned its migrate_to, but the
      * node may not know that. A stop or probe would end this node's ownership before the service arrives.
+     * Another target is never a source. Waiting for it would not end, because it would wait for this one.
      */
     static boolean mayArrive(NodeStep step, Action action, Run run) {
         var owners = step.cluster().resource(run.resource()).owners();
         return owners.stream().anyMatch(owner -> owner.isArriving() && owner.node().equals(step.self()))
                 && !haveEnded(step, action, owners.stream()
-                        .filter(owner -> owner.isLost() && !owner.node().equals(step.self())).toList());
+                        .filter(owner -> owner.isLost() && !owner.isArriving())
+                        .filter(owner -> !owner.node().equals(step.self())).toList());
     }
 
     /** Whether the voters have confirmed that these owners are no longer active. If not, it asks them. */

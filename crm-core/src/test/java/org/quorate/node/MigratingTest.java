@@ -16,6 +16,7 @@ import org.quorate.membership.Owner;
 import org.quorate.model.Role;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
@@ -109,6 +110,26 @@ class MigratingTest {
         node.tell(new NodeEvent.TakeoverCleared(story.action(1).id(), question.id()));
 
         assertThat(node.begun()).isEqualTo(action + " db");
+    }
+
+    /** Each would wait for ever for the other, whose probe is the only thing that clears it. */
+    @Test
+    void aTargetDoesNotWaitForAnotherLostTarget() {
+        story.apply(Story.joined("n3", 1));
+        story.started("n2", 1, "db");
+        story.adopt(fresh(half(Task.MIGRATE_TO, "n2", "n2", "n3")),
+                fresh(half(Task.MIGRATE_FROM, "n3", "n2", "n3"), 1));
+        story.ended(1, 1);
+        story.adopt(fresh(Story.stop("n3", 1, "db")), fresh(half(Task.MIGRATE_TO, "n2", "n2", "n1")),
+                fresh(half(Task.MIGRATE_FROM, "n1", "n2", "n1"), 1, 2));
+        story.ended(2, 0);
+        story.apply(Story.lost("n3", 1));
+        story.adopt(fresh(Story.probe("n1", 1, "db")));
+
+        node.observeState();
+
+        assertThat(story.resource("db").owners()).filteredOn(PossibleOwner::isArriving).hasSize(2);
+        assertThat(node.begun()).isEqualTo("monitor db");
     }
 
     @Test

@@ -4,15 +4,29 @@ import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.Work;
 
 /**
  * A machine on which an at-most-one resource is active or promoted is a possible owner in the committed
- * state.
+ * state. The source of a migration does not count as a target, because no other target waits for one.
  */
 final class OwnersAreKnown implements Invariant {
 
     private long changes = -1;
     private long index = -1;
+
+    @Override
+    public void agreed(World world, Agreed entry) {
+        var progress = entry.after().progress();
+        for (var action : progress.transition().actions()) {
+            if (action.work() instanceof Work.Run run && run.task() == Work.Task.MIGRATE_TO
+                    && !progress.hasEnded(action)) {
+                require(entry.after().resource(run.resource()).owners().stream()
+                        .noneMatch(owner -> owner.is(run.node(), run.incarnation()) && owner.isArriving()),
+                        () -> run.resource() + " migrates from " + run.node() + ", which is a target");
+            }
+        }
+    }
 
     @Override
     public void afterStep(World world) {

@@ -350,6 +350,8 @@ class SeedsSimulationTest {
             "3313005513, 2+1",
             // Simulator bug: the stop that cleared an inactive possible owner counted as out of order.
             "3413035905, 2+1",
+            // Deadlock: two lost targets each took the other for a source, and waited for its probe.
+            "3413079774, 3",
             // A known limit: elections that failed while a voter was removed delay the next DC.
             "3213005352, 3"})
     void whatASeedWithMigrationAndALossOnceFoundStaysMended(long seed, String shape) {

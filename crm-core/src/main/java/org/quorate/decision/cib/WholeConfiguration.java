@@ -149,7 +149,8 @@ final class WholeConfiguration {
     private List<NvSet> effective(Resource.Primitive primitive) {
         var all = situation.attributes().meta(primitive);
         var meta = forPolicy(all);
-        if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES) {
+        if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES
+                && !runsOnATarget(primitive.id())) {
             meta.put(MIGRATE, all.get(MIGRATE));
         }
         situation.resource(primitive.id()).ifPresent(view -> {
@@ -161,6 +162,13 @@ final class WholeConfiguration {
             meta.put("is-managed", "false");
         }
         return List.of(NvSet.of(meta));
+    }
+
+    /** A node that still counts as the target of a migration must not be a source: nobody waits for it. */
+    private boolean runsOnATarget(ResourceId id) {
+        var status = situation.state().resource(id);
+        return status.owners().stream().anyMatch(owner -> owner.isArriving() && !owner.isLost()
+                && status.on(owner.node()).activity().mayRun());
     }
 
     private static SortedMap<String, String> forPolicy(SortedMap<String, String> meta) {
