@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.crmsh.lab.LabNode;
 
 /** Measures what an idle cluster costs. Run no second cluster of a product then: they would share memory. */
@@ -42,8 +44,8 @@ final class IdleCost {
             mebibytes.add(memoryKib(nodes.get(index)) / 1024.0);
         }
         var serving = percents.removeLast();
-        scene.note(MEMORY, range("%.0f to %.0f MiB", mebibytes));
-        scene.note(PROCESSOR, range("%.1f to %.1f %%", percents));
+        scene.note(MEMORY, range("%.0f", mebibytes) + " MiB");
+        scene.note(PROCESSOR, range("%.1f", percents) + " %");
         scene.note("with the monitors", String.format(Locale.ROOT, "%.1f %%", serving));
         scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
     }
@@ -86,6 +88,8 @@ final class IdleCost {
     }
 
     private static String range(String format, List<Double> values) {
-        return String.format(Locale.ROOT, format, Collections.min(values), Collections.max(values));
+        return Stream.of(Collections.min(values), Collections.max(values))
+                .map(value -> String.format(Locale.ROOT, format, value)).distinct()
+                .collect(Collectors.joining(" to "));
     }
 }
