@@ -122,14 +122,20 @@ final class TermsConfirmation {
             step.hold(step.holds().examining(examined.basedOn()));
             if (!examined.unguarded().isEmpty()
                     || !TermsChanges.unconfirmed(step.cluster(), step.self()).isEmpty()) {
-                submit(step, examined.basedOn(), with(examined.unguarded(), heldOver(step)));
+                submit(step, examined.basedOn(),
+                        with(examined.unguarded(), heldOver(step, examined.basedOn())));
             }
         }
     }
 
-    /** What is owned and still held over has deadlines of older terms, so nothing is promised for it. */
-    private static Collection<ResourceId> heldOver(NodeStep step) {
+    /**
+     * What is owned and still held over has deadlines of older terms, so nothing is promised for it. Terms
+     * that are newer than the examination are not being confirmed, and their holds may lag by this batch.
+     */
+    private static Collection<ResourceId> heldOver(NodeStep step, long basedOn) {
         return TermsChanges.unconfirmed(step.cluster(), step.self()).stream()
+                .filter(id -> step.cluster().resource(id).owners().stream().anyMatch(
+                        owner -> owner.is(step.self(), step.mine()) && owner.terms().changedAt() <= basedOn))
                 .filter(id -> step.holds().of(id).filter(Hold::isHeldOver).isPresent()).toList();
     }
 

@@ -96,8 +96,9 @@ final class OneNode {
         return node;
     }
 
-    List<NodeEffect> tell(NodeEvent event) {
-        var step = NodeController.step(local, event, new Now(Story.NOON.plusNanos(now), now));
+    /** Several events are one batch. */
+    List<NodeEffect> tell(NodeEvent... events) {
+        var step = NodeController.step(local, List.of(events), new Now(Story.NOON.plusNanos(now), now));
         local = step.state();
         effects.clear();
         effects.addAll(step.effects());

@@ -129,6 +129,26 @@ class PatienceTest {
         assertThat(story.resource("db").owners().getFirst().requiresFencing()).isFalse();
     }
 
+    /** The hold of the second resource is still held over while the batch is handled. */
+    @Test
+    void aLateExaminationSaysNothingOfAResourceThatWasFoundSince() {
+        story.configure(primitive("db", "grace", "5s"), primitive("web", "grace", "5s"));
+        node.running("db").running("web");
+        story.apply(lost("n1", 1));
+        node.rejoin();
+        story.adopt(fresh(probe("n1", 2, "db")), fresh(probe("n1", 2, "web")));
+        node.observeState();
+        story.ended(1, 0);
+        node.observeState();
+        long examined = story.state().position().index();
+        story.ended(2, 0);
+
+        node.tell(new NodeEvent.Applied(story.state()), new NodeEvent.Examined(examined, Set.of()));
+
+        assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.TermsTaken.class,
+                taken -> assertThat(taken.unguarded()).isEmpty());
+    }
+
     @Test
     void answersTheProbeOfAPausedResourceFromItsHoldAndResumesItOnceItIsGivenBack() {
         paused();

@@ -253,6 +253,8 @@ class SeedsSimulationTest {
     @CsvSource({
             // A lagging node missed its probe's result, which a refresh erased. Its start waited for good.
             "3213025174, 3",
+            // A probe's result and an older examination came in one batch. The resource then needed fencing.
+            "3513015166, 3",
             // A primitive told its probe that it was promoted. Its healthy monitor then counted as failed.
             "3013015543, 2+1",
             // Simulator bug: a probe ended before the score that its agent had written was agreed.
