@@ -255,6 +255,8 @@ class SeedsSimulationTest {
             "3213025174, 3",
             // A probe's result and an older examination came in one batch. The resource then needed fencing.
             "3513015166, 3",
+            // Simulator bug: a pair's grace counted from a lease that a lagging node had not shortened yet.
+            "3613014602, 3",
             // A primitive told its probe that it was promoted. Its healthy monitor then counted as failed.
             "3013015543, 2+1",
             // Simulator bug: a probe ended before the score that its agent had written was agreed.
