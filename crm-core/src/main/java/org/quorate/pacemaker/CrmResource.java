@@ -32,7 +32,7 @@ final class CrmResource {
             .flag("move", "-M").value("lifetime", "-u").flag("expired", "-e").flag("restart").flag("wait")
             .value("timeout", "-T").flag("query-xml", "-q", "--query-xml-raw", "-w").flag("list-standards")
             .flag("list-ocf-providers").value("list-agents").value("list-ocf-alternatives")
-            .value("show-metadata")
+            .value("show-metadata").flag("why", "-Y").flag("constraints", "-a", "--stack", "-A")
             .value("resource-type", "-t").value("set-name", "-s").value("nvpair", "-i").flag("force-check")
             .flag("force-start").flag("force-stop").flag("force-promote").flag("force-demote");
 
@@ -41,7 +41,7 @@ final class CrmResource {
     private static final List<String> COMMANDS = Stream.concat(Stream.of("list", "locate", "list-raw",
             "list-operations", "list-all-operations", "query-xml", "get-parameter", "set-parameter",
             "delete-parameter", "ban", "move", "clear", "cleanup", "refresh", "fail", "restart", "wait",
-            "force-check",
+            "why", "constraints", "force-check",
             "force-start", "force-stop", "force-promote", "force-demote"), AgentQueries.OPTIONS.stream())
             .toList();
 
@@ -83,6 +83,9 @@ final class CrmResource {
             case "cleanup" -> forget(Command.What.CLEANUP);
             case "refresh" -> forget(Command.What.REFRESH);
             case "fail" -> fail();
+            case "why", "constraints" -> throw new Refused(CrmExit.NOT_IMPLEMENTED,
+                    "that is shown by: crm resource " + what + " "
+                            + given.text("resource").orElse("RESOURCE"));
             default -> lines(new ResourceLines(report(), MonitorView.RESOURCES).section());
         };
     }
@@ -119,23 +122,11 @@ final class CrmResource {
     }
 
     private List<String> operations() {
-        var lines = new ArrayList<String>();
-        for (var primitive : report().cluster().primitives()) {
-            var isAsked = !given.has("resource") || Report.name(primitive).equals(resource());
-            for (var recorded : isAsked
-                    ? primitive.history()
-                    : List.<org.quorate.policy.cluster.Recorded>of()) {
-                if (given.text("node").filter(node -> !node.equals(recorded.node().name())).isEmpty()) {
-                    recorded.entries().forEach(entry -> lines.add(Report.name(primitive) + "\t("
-                            + Report.agent(primitive) + "):\t " + Report.role(primitive).word() + ": "
-                            + Report.name(primitive) + "_" + entry.task() + "_" + entry.intervalMs()
-                            + " (node="
-                            + entry.node().name() + ", rc=" + entry.exit() + "): "
-                            + (entry.isPending() ? "pending" : "complete")));
-                }
-            }
-        }
-        return lines;
+        var display = MonitorView.of(given, files.zone(), false);
+        return PastOperations.of(report(), display).stream()
+                .flatMap(past -> (given.has("list-operations") ? past.sinceStart() : past.entries()).stream()
+                        .map(entry -> new OperationLines(display).listed(past, entry)))
+                .toList();
     }
 
     /** A value may come from a group, a clone, a template or the defaults. */
@@ -159,8 +150,10 @@ final class CrmResource {
 
     private ToolStep definitionText() {
         var root = files.cibOrLive().root();
-        return new ToolStep.Says(CrmExit.OK,
-                "Resource XML:\n" + ElementText.indented(Tree.at(root, definition(root))), "");
+        var state = report().named(resource()).getFirst().primitives().stream().limit(1)
+                .map(primitive -> ResourceLines.line(primitive, true)).toList();
+        return new ToolStep.Says(CrmExit.OK, MonitorText.text(state) + "Resource XML:\n"
+                + ElementText.indented(Tree.at(root, definition(root))), "");
     }
 
     private Duration timeout() {

@@ -1,21 +1,19 @@
 package org.quorate.pacemaker;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cib.Element;
-import org.quorate.model.Durations;
 import org.quorate.model.Printable;
 import org.quorate.model.Role;
 import org.quorate.pacemaker.MonitorView.Section;
 import org.quorate.pacemaker.MonitorView.Style;
-import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.state.Fencing;
@@ -43,12 +41,10 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
                         : List.<String>of(),
                 section(Section.ATTRIBUTES, "Node Attributes", this::attributes),
                 section(Section.OPERATIONS, "Operations", () -> history(past)),
-                display.has(Section.OPERATIONS)
-                        ? List.<String>of()
-                        : section(Section.FAILCOUNTS, "Migration Summary",
-                                () -> history(past.stream().filter(PastOperations::hasFailed).toList())),
+                failCounts(past),
                 section(Section.FAILURES, "Failed Resource Actions", () -> past.stream()
-                        .flatMap(one -> one.failures().stream().map(entry -> ITEM + failure(one, entry)))
+                        .flatMap(one -> one.failures().stream()
+                                .map(entry -> ITEM + new OperationLines(display).failure(one, entry)))
                         .toList()),
                 section(Section.FENCING_FAILED, "Failed Fencing Actions", () -> fencings(false)),
                 section(Section.FENCING_SUCCEEDED, "Fencing History", () -> fencings(true)),
@@ -64,6 +60,16 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
 
     private static List<String> section(String heading, List<String> lines) {
         return lines.isEmpty() ? lines : Stream.concat(Stream.of(heading + ":"), lines.stream()).toList();
+    }
+
+    /** The heading stands alone in a healthy cluster. */
+    private List<String> failCounts(List<PastOperations> past) {
+        return display.has(Section.FAILCOUNTS) && !display.has(Section.OPERATIONS)
+                && report.cluster().nodes().stream().anyMatch(node -> node.is(Node.Flag.ONLINE))
+                        ? Stream.concat(Stream.of("Migration Summary:"),
+                                history(past.stream().filter(PastOperations::hasFailed).toList()).stream())
+                                .toList()
+                        : List.of();
     }
 
     private List<String> summary() {
@@ -125,7 +131,7 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
         var lines = new ArrayList<String>();
         var plain = new TreeMap<String, List<String>>(Comparator.reverseOrder());
         for (var node : report.cluster().nodes().stream().filter(display::shows).toList()) {
-            var state = state(node);
+            var state = state(node) + health(node);
             if (display.has(Style.GROUP_BY_NODE)) {
                 lines.add(ITEM + "Node " + name(node) + ": " + state + ":");
                 lines.add("  " + ITEM + "Resources:");
@@ -166,6 +172,11 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
         return mode.isEmpty() ? "OFFLINE" : "OFFLINE (" + mode + ")";
     }
 
+    private String health(Node node) {
+        var health = report.health(node);
+        return health.equals("green") ? "" : " (health is " + health.toUpperCase(Locale.ROOT) + ")";
+    }
+
     private List<String> attributes() {
         var lines = new ArrayList<String>();
         for (var node : report.cluster().nodes()) {
@@ -193,49 +204,11 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
                             : "")
                     + (display.has(Section.OPERATIONS) ? ":" : ""));
             if (display.has(Section.OPERATIONS)) {
-                past.entries().forEach(entry -> lines.add("    " + ITEM + operation(entry)));
+                past.entries().forEach(
+                        entry -> lines.add("    " + ITEM + new OperationLines(display).operation(entry)));
             }
         }
         return lines;
-    }
-
-    private String operation(HistoryEntry entry) {
-        return "(" + PastOperations.detail(entry, "call-id", "0") + ") " + PastOperations.task(entry)
-                + (entry.intervalMs() > 0 || display.has(Style.TIMING_DETAILS) ? ":" : "")
-                + (entry.intervalMs() > 0 ? " interval=\"" + entry.intervalMs() + "ms\"" : "")
-                + (display.has(Style.TIMING_DETAILS)
-                        ? " last-rc-change=\"" + Report.time(entry.detail().at(), display.zone()) + "\" "
-                                + "exec-time=\""
-                                + PastOperations.detail(entry, "exec-time", "0") + "ms\" queue-time=\"0ms\" "
-                                + "rc="
-                                + entry.exit() + " (" + PastOperations.exit(entry) + ")"
-                        : "");
-    }
-
-    private String failure(PastOperations past, HistoryEntry entry) {
-        var reason = Printable.line(PastOperations.detail(entry, "exit-reason", ""));
-        var at = Report.time(entry.detail().at(), display.zone());
-        var took = PastOperations.detail(entry, "exec-time", "0");
-        if (display.has(Style.SHOW_DETAIL)) {
-            return past.key(entry) + " on " + past.node().name() + " '" + PastOperations.exit(entry) + "' ("
-                    + entry.exit() + "): call=" + PastOperations.detail(entry, "call-id", "0") + ", status='"
-                    + PastOperations.status(entry) + "'" + (reason.isEmpty()
-                            ? ""
-                            : ", "
-                                    + "exitreason='" + reason + "'")
-                    + ", last-rc-change='" + at + "', queued=0ms, exec=" + took + "ms";
-        }
-        var interval = entry.intervalMs() == 0
-                ? ""
-                : Durations.text(Duration.ofMillis(entry.intervalMs())) + "-interval ";
-        return past.name() + " " + interval + PastOperations.task(entry) + " on " + past.node().name()
-                + (entry.status() == 0
-                        ? " returned "
-                                + "'" + PastOperations.exit(entry) + "'"
-                                + (reason.isEmpty() ? "" : " (" + reason + ")")
-                        : " could not be executed (" + PastOperations.status(entry)
-                                + (reason.isEmpty() ? "" : ": " + reason) + ")")
-                + " at " + at + (took.equals("0") ? "" : " after " + took + "ms");
     }
 
     private List<String> fencings(boolean isDone) {

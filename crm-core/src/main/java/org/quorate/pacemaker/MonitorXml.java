@@ -131,7 +131,7 @@ record MonitorXml(Report report, MonitorView display, List<Fencing> fencings) {
                         && state.attribute("expected", "").equals("member"));
         return Element.of("node", "name", node.name(), "id", node.id(), "online",
                 is(node.is(Node.Flag.ONLINE)),
-                "standby", is(node.is(Node.Flag.STANDBY)), "standby_onfail",
+                "health", report.health(node), "standby", is(node.is(Node.Flag.STANDBY)), "standby_onfail",
                 is(node.is(Node.Flag.STANDBY_BY_FAILURE)),
                 "maintenance", is(node.is(Node.Flag.MAINTENANCE)), "pending", is(node.is(Node.Flag.PENDING)),
                 "unclean", is(node.is(Node.Flag.UNCLEAN)), "shutdown", is(node.is(Node.Flag.SHUTDOWN)),

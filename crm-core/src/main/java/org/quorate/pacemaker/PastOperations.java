@@ -6,10 +6,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
+import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.faults.FailCounts;
 
 /**
@@ -21,15 +24,18 @@ import org.quorate.policy.faults.FailCounts;
 record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries, Score count,
         Instant lastFailure) {
 
+    private static final int INVALID_PARAMETER = 2;
+    private static final int NOT_INSTALLED = 5;
     private static final int NOT_RUNNING = 7;
     private static final int PROMOTED = 8;
     private static final Map<Integer, String> EXITS = Map.ofEntries(Map.entry(0, "ok"), Map.entry(1, "error"),
-            Map.entry(2, "invalid parameter"), Map.entry(3, "unimplemented feature"),
-            Map.entry(4, "insufficient privileges"), Map.entry(5, "not installed"), Map.entry(6, "not "
+            Map.entry(INVALID_PARAMETER, "invalid parameter"), Map.entry(3, "unimplemented feature"),
+            Map.entry(4, "insufficient privileges"), Map.entry(NOT_INSTALLED, "not installed"),
+            Map.entry(6, "not "
                     + "configured"),
             Map.entry(NOT_RUNNING, "not running"), Map.entry(PROMOTED, "promoted"), Map.entry(9, "promoted "
                     + "(failed)"),
-            Map.entry(190, "OCF_DEGRADED"), Map.entry(191, "OCF_DEGRADED_PROMOTED"));
+            Map.entry(190, "OCF_DEGRADED"), Map.entry(191, "promoted (degraded)"));
     private static final Map<Integer, String> STATUSES = Map.of(-1, "pending", 0, "complete", 1, "Cancelled",
             2,
             "Timed Out", 3, "NOT SUPPORTED", 4, "Error", 7, "Not installed");
@@ -70,11 +76,32 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
         for (var entry : entries) {
             boolean isOrdinary = entry.status() == 0 && (entry.exit() == entry.expectedExit()
                     || (isProbe(entry) && List.of(0, NOT_RUNNING, PROMOTED).contains(entry.exit())));
-            if (!entry.isPending() && !isOrdinary && entry.expectedExit() >= 0) {
+            if (!entry.isPending() && !isOrdinary && (resource.status().isFailed() || !isRefusal(entry))
+                    && entry.expectedExit() >= 0) {
                 failures.put(key(entry), entry);
             }
         }
         return List.copyOf(failures.values());
+    }
+
+    /** Why the agent could not probe the resource on one of those nodes, as when its software is missing. */
+    static Optional<String> refusal(ScheduledResource resource, Predicate<Node> where) {
+        return resource.primitives().stream().flatMap(primitive -> primitive.history().stream())
+                .filter(recorded -> where.test(recorded.node()))
+                .flatMap(recorded -> recorded.entries().stream())
+                .filter(PastOperations::isRefusal).findFirst().map(PastOperations::exit);
+    }
+
+    /** That is no failure: the resource need not be able to run on every node. */
+    private static boolean isRefusal(HistoryEntry entry) {
+        return isProbe(entry) && (entry.exit() == INVALID_PARAMETER || entry.exit() == NOT_INSTALLED);
+    }
+
+    /** Those of the instance that runs now, and those under way. */
+    List<HistoryEntry> sinceStart() {
+        int start = Math.max(0, entries.stream().map(HistoryEntry::task).toList().lastIndexOf("start"));
+        return entries.stream().skip(start)
+                .filter(entry -> entry.isPending() || resource.active().contains(node)).toList();
     }
 
     String key(HistoryEntry entry) {

@@ -80,13 +80,13 @@ record Report(Cluster cluster) {
     }
 
     long count(Predicate<Primitive> which) {
-        return cluster.primitives().stream().filter(primitive -> !primitive.is(Flag.REMOVED)).filter(which)
+        return cluster.primitives().stream()
+                .filter(primitive -> !primitive.is(Flag.REMOVED) || isActive(primitive)).filter(which)
                 .count();
     }
 
     static boolean isDisabled(ScheduledResource resource) {
-        return resource.meta("target-role").flatMap(Role::parse).filter(Role.STOPPED::equals).isPresent()
-                || resource.parent().filter(Report::isDisabled).isPresent();
+        return resource.meta("target-role").flatMap(Role::parse).filter(Role.STOPPED::equals).isPresent();
     }
 
     static boolean isActive(ScheduledResource resource) {
@@ -99,6 +99,19 @@ record Report(Cluster cluster) {
         shown.keySet().removeIf(
                 name -> name.matches("#.*|fail-count-.*|last-failure-.*|shutdown|terminate|standby"));
         return shown;
+    }
+
+    /** The worst of a node's health attributes, as a colour. A negative score is red, and 0 is yellow. */
+    String health(Node node) {
+        if (cluster.options().value("node-health-strategy").equalsIgnoreCase("none")) {
+            return "green";
+        }
+        var values = node.attributes().entrySet().stream().filter(pair -> pair.getKey().startsWith("#health"))
+                .map(pair -> pair.getValue().toLowerCase(Locale.ROOT)).toList();
+        if (values.stream().anyMatch(value -> value.equals("red") || value.startsWith("-"))) {
+            return "red";
+        }
+        return values.contains("yellow") || values.contains("0") ? "yellow" : "green";
     }
 
     /** A node on which a location forbids a resource. */

@@ -3,6 +3,9 @@ package org.quorate.pacemaker;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.model.Role;
 import org.quorate.pacemaker.MonitorView.Style;
 import org.quorate.policy.cluster.Bundle;
@@ -53,9 +56,9 @@ record ResourceLines(Report report, MonitorView display) {
                     + clone.children().stream().findFirst()
                             .map(child -> ScheduledResource.withoutNumber(child.id()))
                             .orElse("")
-                    + "]" + (clone.isPromotable() ? " (promotable)" : "")
-                    + (clone.is(Flag.UNIQUE) ? " (unique)" : "")
-                    + remarks(clone) + ":");
+                    + "]" + remarks(clone, clone.isPromotable() ? "promotable" : "",
+                            clone.is(Flag.UNIQUE) ? "unique" : "")
+                    + ":");
             addInstances(clone, "  " + item, lines);
         } else {
             var members = resource.children().stream().filter(this::isListed).toList();
@@ -64,18 +67,22 @@ record ResourceLines(Report report, MonitorView display) {
                     : resource.children().stream().filter(child -> !Report.isActive(child)).count();
             lines.add(item + (resource instanceof Bundle ? "Container bundle set: " : "Resource Group: ")
                     + resource.id()
-                    + (hidden == 0
-                            ? ""
-                            : " (" + hidden + (hidden == 1 ? " member" : " members")
-                                    + " inactive)")
-                    + remarks(resource) + ":");
+                    + remarks(resource,
+                            hidden == 0 ? "" : hidden + (hidden == 1 ? " member" : " members") + " inactive")
+                    + ":");
             members.forEach(member -> add(member, "  " + item, lines));
         }
     }
 
-    private static String remarks(ScheduledResource resource) {
-        return (resource.is(Flag.MANAGED) ? "" : " (unmanaged)")
-                + (Report.isDisabled(resource) ? " (disabled)" : "");
+    private static String remarks(ScheduledResource resource, String... first) {
+        return bracketed(
+                Stream.concat(Stream.of(first), Stream.of(resource.is(Flag.MANAGED) ? "" : "unmanaged",
+                        Report.isDisabled(resource) ? "disabled" : "")));
+    }
+
+    private static String bracketed(Stream<String> remarks) {
+        var text = remarks.filter(remark -> !remark.isEmpty()).collect(Collectors.joining(", "));
+        return text.isEmpty() ? "" : " (" + text + ")";
     }
 
     /** Healthy anonymous instances are summed up by role. */
@@ -96,8 +103,12 @@ record ResourceLines(Report report, MonitorView display) {
         var used = Report.places(clone).stream().map(Report.Place::node).toList();
         if (display.has(Style.INACTIVE) && !display.has(Style.SHOW_DETAIL) && !clone.is(Flag.UNIQUE)
                 && used.size() < clone.limits().max()) {
-            addNodes(item + "Stopped" + (Report.isDisabled(clone) ? " (disabled)" : ""),
-                    report.cluster().nodes().stream().filter(node -> !used.contains(node)).toList(), lines);
+            var stopped = item + "Stopped" + (Report.isDisabled(clone) ? " (disabled)" : "");
+            report.cluster().nodes().stream().filter(node -> !used.contains(node))
+                    .collect(Collectors.groupingBy(
+                            node -> bracketed(PastOperations.refusal(clone, node::equals).stream()),
+                            TreeMap::new, Collectors.toList()))
+                    .forEach((why, nodes) -> addNodes(stopped + why, nodes, lines));
         }
     }
 
@@ -117,29 +128,26 @@ record ResourceLines(Report report, MonitorView display) {
     }
 
     static String line(Primitive primitive, boolean hasNodes) {
-        var names = primitive.active().stream().map(Node::name).toList();
-        var places = !hasNodes || names.isEmpty()
-                ? ""
-                : names.size() == 1 ? " " + names.getFirst() : " [ " + String.join(" ", names) + " ]";
-        var role = Report.role(primitive);
+        var names = hasNodes ? primitive.active().stream().map(Node::name).toList() : List.<String>of();
         var state = !primitive.status().isFailed()
                 ? Report.state(primitive)
-                : role == Role.PROMOTED ? "FAILED Promoted" : role == Role.STOPPED ? "Stopped" : "FAILED";
-        var remarks = new ArrayList<String>();
-        if (primitive.active().stream().anyMatch(node -> node.is(Node.Flag.UNCLEAN))) {
-            remarks.add("UNCLEAN");
-        }
-        if (Report.isDisabled(primitive)) {
-            remarks.add("disabled");
-        }
-        if (primitive.is(Flag.BLOCKED) || !primitive.is(Flag.MANAGED)) {
-            remarks.add(primitive.is(Flag.BLOCKED) ? "blocked" : "unmanaged");
-        }
-        if (primitive.status().isFailureIgnored()) {
-            remarks.add("failure ignored");
-        }
+                : Report.role(primitive) == Role.PROMOTED ? "FAILED Promoted" : "FAILED";
+        var refusal = primitive.active().isEmpty() && !primitive.status().isFailed()
+                ? PastOperations.refusal(primitive, _ -> true).map(why -> " (" + why + ") ").orElse("")
+                : "";
         return Report.name(primitive) + "\t(" + Report.agent(primitive) + "):\t "
-                + (primitive.is(Flag.REMOVED) ? "ORPHANED " : "") + state + places
-                + (remarks.isEmpty() ? "" : " (" + String.join(", ", remarks) + ")");
+                + (primitive.is(Flag.REMOVED) ? "ORPHANED " : "") + state
+                + (names.size() == 1 ? " " + names.getFirst() : "") + refusal + flags(primitive)
+                + (names.size() > 1 ? " [ " + String.join(" ", names) + " ]" : "");
+    }
+
+    private static String flags(Primitive primitive) {
+        boolean isUnclean = primitive.active().size() == 1 && primitive.active().stream()
+                .allMatch(node -> node.is(Node.Flag.UNCLEAN) && !node.is(Node.Flag.ONLINE));
+        return bracketed(Stream.of(isUnclean ? "UNCLEAN" : "",
+                primitive.status().pendingTask().equals("monitor") ? "Monitoring" : "",
+                Report.isDisabled(primitive) ? "disabled" : "",
+                primitive.is(Flag.BLOCKED) ? "blocked" : primitive.is(Flag.MANAGED) ? "" : "unmanaged",
+                primitive.status().isFailureIgnored() ? "failure ignored" : ""));
     }
 }

@@ -3,58 +3,47 @@ package org.quorate.pacemaker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.AgentXml;
-import org.quorate.membership.NodeName;
-import org.quorate.state.ClusterState;
 
 /** Holds {@code crm_mon} to the installed one of Debian's pacemaker-cli-utils, on the same CIB. */
 class CrmMonTest {
 
+    private static final String DUMMY = "class='ocf' provider='heartbeat' type='Dummy'";
+
     @TempDir
     private Path folder;
+    private MixedCib mixed;
     private Path cib;
 
     @BeforeEach
     void write() throws IOException {
-        cib = folder.resolve("cib.xml");
-        try (var in = Objects.requireNonNull(CrmMonTest.class.getResourceAsStream("mixed.xml"))) {
-            Files.copy(in, cib);
-        }
+        mixed = MixedCib.in(folder);
+        cib = mixed.file();
     }
 
     private ToolStep.Says ours(String options) throws IOException {
-        var call = new Invocation("crm_mon", List.of(options.split(" ", -1)),
-                new TreeMap<>(Map.of("CIB_file", "cib")),
-                new TreeMap<>(Map.of("cib", Files.readString(cib))));
-        var cluster = new LocalCluster(ClusterState.EMPTY, new NodeName("n1"), "", LocalCluster.Quorum.HELD,
-                Set.of(),
-                Instant.now());
-        return (ToolStep.Says) Tools.run(call, cluster, Surroundings.none(ZoneOffset.UTC, new AgentXml()));
+        return mixed.ours("crm_mon " + options);
     }
 
     private String run(String command) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder(command.split(" ", -1)).redirectErrorStream(true);
-        builder.environment().putAll(Map.of("CIB_file", cib.toString(), "TZ", "UTC"));
-        var process = builder.start();
-        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
-        return output;
+        var printed = mixed.installed(command);
+        assertThat(printed.exit()).as(printed.error()).isZero();
+        return printed.out() + printed.error();
     }
 
     /** Resources of one node may come in another order. */
@@ -86,6 +75,50 @@ class CrmMonTest {
 
         assertThat(lines(ours("-1 -r").out())).containsExactlyElementsOf(lines(run("/usr/sbin/crm_mon -1 "
                 + "-r")));
+    }
+
+    /** Each pair is a pattern in the CIB and its replacement. */
+    static Stream<Arguments> states() {
+        var stopped = "<meta_attributes id='x'><nvpair id='x1' name='target-role' value='Stopped'/>"
+                + "<nvpair id='x2' name='is-managed' value='false'/></meta_attributes>";
+        var onN2 = "<lrm id=\"2\">\\s*<lrm_resources>";
+        return Stream.of(state("no fail counts", "<nvpair id=\"f[12]\".*", ""),
+                state("slow failures", "exec-time=\"12\"", "exec-time='62050'"),
+                state("failures without a time", "last-rc-change=\"\\d+\"", ""),
+                state("a disabled and unmanaged clone", "<clone id=\"ms\">", "$0" + stopped),
+                state("a disabled and unmanaged group", "<group id=\"g\">", "$0" + stopped),
+                state("unmanaged on two nodes", onN2, "$0" + probed("un", "class='lsb' type='x'", 0)),
+                state("deleted but running", onN2, "$0" + probed("gone", "class='lsb' type='x'", 0)),
+                state("not installed where it does not run", onN2, "$0" + probed("a", DUMMY, 5)),
+                state("not installed and stopped", onN2, "$0" + probed("g2", DUMMY, 5)),
+                state("an instance is not installed", "(?s)(" + onN2 + ").*?</lrm_resource>",
+                        "$1" + probed("db", "class='ocf' provider='heartbeat' type='Stateful'", 5)),
+                state("a sick node", "name=\"site\" value=\"b\"", "name='#health-disk' value='red'",
+                        "<nvpair id=\"o1\"",
+                        "<nvpair id='h' name='node-health-strategy' value='only-green'/>$0"));
+    }
+
+    private static Arguments state(String name, String... edits) {
+        return Arguments.of(Named.of(name, List.of(edits)));
+    }
+
+    private static String probed(String resource, String agent, int exit) {
+        return "<lrm_resource id='" + resource + "' " + agent + "><lrm_rsc_op id='" + resource
+                + "_last_0' operation_key='" + resource + "_monitor_0' operation='monitor' on_node='n2'"
+                + " transition-key='1:1:7:x' call-id='9' rc-code='" + exit + "' op-status='0' interval='0'/>"
+                + "</lrm_resource>";
+    }
+
+    /** Nagios' check_crm reads nothing but the output of this call. */
+    @ParameterizedTest
+    @MethodSource("states")
+    void aCheckReadsPacemakersLines(List<String> edits) throws IOException, InterruptedException {
+        for (int i = 0; i < edits.size(); i += 2) {
+            assertThat(Files.readString(cib)).containsPattern(edits.get(i));
+            Files.writeString(cib, Files.readString(cib).replaceAll(edits.get(i), edits.get(i + 1)));
+        }
+
+        printsPacemakersLines("-1 -r -f");
     }
 
     @ParameterizedTest
@@ -121,7 +154,7 @@ class CrmMonTest {
 
     @Test
     void itsXmlHasPacemakersElements() throws IOException, InterruptedException {
-        var real = run("/usr/sbin/crm_mon -1 -X").replaceAll(" (health|feature_set)=\"[^\"]*\"", "");
+        var real = run("/usr/sbin/crm_mon -1 -X").replaceAll(" feature_set=\"[^\"]*\"", "");
 
         assertThat(elements(ours("-1 -X").out())).containsExactlyInAnyOrderElementsOf(elements(real));
     }
