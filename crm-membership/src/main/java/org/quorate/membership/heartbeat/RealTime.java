@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
+import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -49,6 +50,7 @@ public final class RealTime {
 
     private static final Logger LOG = LoggerFactory.getLogger(RealTime.class);
     private static final Map<String, Long> SCHED_SETSCHEDULER = Map.of("amd64", 144L, "aarch64", 119L);
+    private static final SymbolLookup LIBC = Linker.nativeLinker().defaultLookup();
     private static final int CALLING_THREAD = 0;
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_RR = 2;
@@ -63,7 +65,7 @@ public final class RealTime {
 
     /** Requests real-time priority for the calling thread and returns the priority granted. */
     public static ThreadPriority askForThisThread(Level level) {
-        return ask(CALLING_THREAD, level);
+        return ask(CALLING_THREAD, level, LIBC);
     }
 
     /**
@@ -72,7 +74,7 @@ public final class RealTime {
      */
     public static ThreadPriority favourThisThread() {
         try (var arena = Arena.ofConfined()) {
-            return favour(CALLING_THREAD, scheduler(), arena);
+            return favour(CALLING_THREAD, scheduler(LIBC), arena);
         } catch (Throwable e) {
             throw new IllegalStateException("sched_setscheduler cannot be called", e);
         }
@@ -80,14 +82,15 @@ public final class RealTime {
 
     /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
     static ThreadPriority askForVirtualMachine() {
-        return virtualMachine().map(thread -> ask(thread, Level.HEARTBEATS)).orElse(ThreadPriority.NONE);
+        return virtualMachine().map(thread -> ask(thread, Level.HEARTBEATS, LIBC))
+                .orElse(ThreadPriority.NONE);
     }
 
     /** Takes real-time priority from the VM thread, before it is given work that takes seconds. */
     public static void releaseVirtualMachine() {
         virtualMachine().ifPresent(thread -> {
             try (var arena = Arena.ofConfined()) {
-                var _ = makeOrdinary(thread, scheduler(), arena);
+                var _ = makeOrdinary(thread, scheduler(LIBC), arena);
             } catch (Throwable e) {
                 throw new IllegalStateException("sched_setscheduler cannot be called", e);
             }
@@ -108,9 +111,9 @@ public final class RealTime {
     }
 
     /** The request fails harmlessly if the thread has ended meanwhile. */
-    private static ThreadPriority ask(int thread, Level level) {
+    static ThreadPriority ask(int thread, Level level, SymbolLookup libc) {
         try (var arena = Arena.ofConfined()) {
-            var call = scheduler();
+            var call = scheduler(libc);
             var priority = arena.allocateFrom(ValueLayout.JAVA_INT, level.priority);
             if (Runtime.getRuntime().availableProcessors() > 1
                     && (int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
@@ -123,13 +126,13 @@ public final class RealTime {
     }
 
     /** The system call itself where its number is known, because musl's function only fails. */
-    private static MethodHandle scheduler() {
+    private static MethodHandle scheduler(SymbolLookup libc) {
         var call = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
                 ValueLayout.ADDRESS);
         var number = SCHED_SETSCHEDULER.get(System.getProperty("os.arch"));
         return number == null
-                ? find("sched_setscheduler", call)
-                : MethodHandles.insertArguments(find("syscall",
+                ? find(libc, "sched_setscheduler", call)
+                : MethodHandles.insertArguments(find(libc, "syscall",
                         call.insertArgumentLayouts(0, ValueLayout.JAVA_LONG),
                         Linker.Option.firstVariadicArg(1)),
                         0, number);
@@ -147,14 +150,14 @@ public final class RealTime {
     }
 
     private static boolean nice(int thread) throws Throwable {
-        var call = find("setpriority", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
+        var call = find(LIBC, "setpriority", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
                 ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
         return (int) call.invokeExact(PRIO_PROCESS, thread, LOWEST_NICENESS) == 0;
     }
 
     @SuppressWarnings("restricted") // native access is enabled on the command line
-    private static MethodHandle find(String name, FunctionDescriptor descriptor, Linker.Option... options) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
+    private static MethodHandle find(SymbolLookup libc, String name, FunctionDescriptor descriptor,
+            Linker.Option... options) {
+        return Linker.nativeLinker().downcallHandle(libc.findOrThrow(name), descriptor, options);
     }
 }

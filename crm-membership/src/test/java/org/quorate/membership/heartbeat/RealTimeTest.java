@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.foreign.Linker;
+import java.lang.foreign.SymbolLookup;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +59,18 @@ class RealTimeTest {
 
         assertThat(heartbeats.scheduling()).isEqualTo(expected(heartbeats.given(), 2));
         assertThat(decisions.scheduling()).isEqualTo(expected(decisions.given(), 1));
+    }
+
+    /** In musl that function only fails with ENOSYS, as glibc's sigreturn does. */
+    @Test
+    void muslGivesTheSamePriority() {
+        SymbolLookup musl = name -> Linker.nativeLinker().defaultLookup()
+                .find(name.equals("sched_setscheduler") ? "sigreturn" : name);
+
+        var asked = onNewThread(() -> new Asked(RealTime.ask(0, RealTime.Level.HEARTBEATS, musl),
+                ThreadScheduling.ofThisThread()));
+
+        assertThat(asked).isEqualTo(afterAsking(RealTime.Level.HEARTBEATS, ThreadScheduling::ofThisThread));
     }
 
     @Test
