@@ -55,6 +55,7 @@ final class SimulatedReplica {
     private final Life life;
     private final Dice dice;
     private final Agenda agenda;
+    private final Trace trace;
     private final ReplicaHost host;
     private final LogReplication replication;
     private final LogApplier applier;
@@ -72,6 +73,7 @@ final class SimulatedReplica {
     SimulatedReplica(Machine machine, World world, Life life, ReplicaHost host) {
         this.self = machine.name();
         this.agenda = world.agenda();
+        this.trace = world.trace();
         this.disk = machine.disk();
         this.life = life;
         this.dice = world.dice();
@@ -147,18 +149,37 @@ final class SimulatedReplica {
         return isClosed ? LogEnd.EMPTY : new LogEnd(disk.termAt(disk.lastIndex()), disk.lastIndex());
     }
 
-    /** Like {@code LeaderChanges}, this first waits for the elections that are open. */
+    /** Like {@code LeaderChanges}, this waits for open elections, and stands again on a higher term. */
     void stand(NodeName silentLeader, long term) {
-        stand(silentLeader, term, disk.term, agenda.now() + REQUEST_TIMEOUT);
+        long askedIn = disk.term;
+        afterOpenElections(() -> {
+            if (role == Role.FOLLOWER && disk.term == askedIn
+                    && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
+                stand(Ballot.VOTE);
+                afterOpenElections(() -> standIfOutbid(askedIn + 1));
+            }
+        });
     }
 
-    private void stand(NodeName silentLeader, long term, long askedIn, long until) {
-        if ((role == Role.CANDIDATE || (leader == null && agenda.now() < rivalUntil))
-                && agenda.now() < until) {
-            life.in(CANDIDACY_POLL, () -> stand(silentLeader, term, askedIn, until));
-        } else if (role == Role.FOLLOWER && disk.term == askedIn
-                && (leader == null || (silentLeader.equals(leader) && term == disk.term))) {
+    private void standIfOutbid(long stoodIn) {
+        if (role == Role.FOLLOWER && leader == null && disk.term > stoodIn && !isElectionOpen()) {
             stand(Ballot.VOTE);
+        }
+    }
+
+    private boolean isElectionOpen() {
+        return role == Role.CANDIDATE || (leader == null && agenda.now() < rivalUntil);
+    }
+
+    private void afterOpenElections(Runnable then) {
+        afterOpenElections(agenda.now() + REQUEST_TIMEOUT, then);
+    }
+
+    private void afterOpenElections(long until, Runnable then) {
+        if (isElectionOpen() && agenda.now() < until) {
+            life.in(CANDIDACY_POLL, () -> afterOpenElections(until, then));
+        } else {
+            then.run();
         }
     }
 
@@ -233,6 +254,7 @@ final class SimulatedReplica {
         awaitLeader();
         var asked = new LogMessage.VoteAsked(kind, disk.term, disk.termAt(disk.lastIndex()),
                 disk.lastIndex());
+        trace.add(self, asked::toString);
         replication.others(voter -> host.send(voter, asked));
         long mine = elections;
         life.in(REQUEST_TIMEOUT, () -> {

@@ -257,6 +257,8 @@ class SeedsSimulationTest {
             "3513015166, 3",
             // Simulator bug: a pair's grace counted from a lease that a lagging node had not shortened yet.
             "3613014602, 3",
+            // Two voters had raised their term while cut off. One candidate after the other failed on it.
+            "3613044656, 3",
             // A primitive told its probe that it was promoted. Its healthy monitor then counted as failed.
             "3013015543, 2+1",
             // Simulator bug: a probe ended before the score that its agent had written was agreed.

@@ -77,47 +77,57 @@ final class LeaderChanges {
     }
 
     /**
-     * Starts an election without a pre-vote, which is safe because votes still decide. Ratis' public request
-     * for this is refused after any failed election, so this calls the method behind it.
+     * Starts an election without a pre-vote, which is safe because votes still decide. Voters that were cut
+     * off may have raised their term in vain. Their answer ends the election, so this node stands once more,
+     * above that term. The next candidate has not heard of it, and would fail in the same way.
      */
     void stand(NodeName silentLeader, long term, BooleanSupplier isRivalUnderWay) {
-        if (!awaitOpenElections(isRivalUnderWay)) {
+        var info = division.getInfo();
+        long askedIn = info.getCurrentTerm();
+        awaitOpenElections(isRivalUnderWay);
+        if (info.getCurrentTerm() != askedIn || !becomeCandidate(silentLeader, term)) {
             return;
         }
+        awaitOpenElections(isRivalUnderWay);
+        if (info.getCurrentTerm() > askedIn + 1 && !isRivalUnderWay.getAsBoolean()) {
+            var _ = becomeCandidate(self, 0);
+        }
+    }
+
+    /** Ratis' public request is refused after any failed election, so this calls the method behind it. */
+    private boolean becomeCandidate(NodeName silentLeader, long term) {
         try {
             var change = division.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
             change.setAccessible(true);
             // Ratis changes its role only under this lock.
             synchronized (division) {
                 if (!mayStand(silentLeader, term)) {
-                    return;
+                    return false;
                 }
                 change.invoke(division, true);
             }
             LOG.info("this node stands for election: leader={} term={}",
                     silentLeader.equals(self) ? "none" : "silent " + silentLeader,
                     division.getInfo().getCurrentTerm());
+            return true;
         } catch (ReflectiveOperationException | RuntimeException e) {
             LOG.info("this node does not stand for election: {}", e.getCause() == null ? e : e.getCause());
+            return false;
         }
     }
 
     /**
-     * Waits until a candidacy that Ratis began by itself has failed. Its requests may have been lost just
-     * before the network returned, and this node's turn would then pass unused. Without a leader it also
+     * Waits until this node is no candidate. If Ratis began that by itself, its requests may have been lost
+     * just before the network returned, and this node's turn would then pass unused. Without a leader it also
      * waits for the winner of another's election.
-     *
-     * @return false if another election has begun meanwhile
      */
-    private boolean awaitOpenElections(BooleanSupplier isRivalUnderWay) {
+    private void awaitOpenElections(BooleanSupplier isRivalUnderWay) {
         var info = division.getInfo();
-        long term = info.getCurrentTerm();
         long until = System.nanoTime() + RatisAgreedLog.REQUEST_TIMEOUT.toNanos();
         while ((info.isCandidate() || (info.getLeaderId() == null && isRivalUnderWay.getAsBoolean()))
                 && System.nanoTime() - until < 0) {
             LockSupport.parkNanos(CANDIDACY_POLL.toNanos());
         }
-        return info.getCurrentTerm() == term;
     }
 
     /** Ratis shuts down a candidate that is not a peer. */
