@@ -113,6 +113,25 @@ class AnythingTest {
         assertThat(node.agent("anything", "stop", parameters).status()).isZero();
     }
 
+    /** The shell reads a byte at a time, so each connection would lengthen the start. */
+    @Test
+    void waitsForItsPortWithoutReadingAllConnections() {
+        assertThat(node.run("perl -MIO::Socket::INET -e '$s = IO::Socket::INET->new(LocalPort => 8099, "
+                + "Listen => 5); IO::Socket::INET->new(q(127.0.0.1:8099)), $s->accept for 1 .. 200'")
+                .status())
+                .isZero();
+
+        var trace = node.run("OCF_RESKEY_binfile=/usr/bin/perl OCF_RESKEY_ready_port=8088 OCF_RESKEY_"
+                + SERVER.replaceFirst("=", "='") + "' sh -x " + Namespace.MODULE
+                + "/ocf/quorate/anything start")
+                .text();
+
+        long looks = trace.lines().filter(line -> line.endsWith("listens 8088")).count();
+        assertThat(looks).isPositive();
+        assertThat(trace.lines().filter(line -> line.contains("socket_state")).count()).isBetween(looks,
+                6 * looks);
+    }
+
     @Test
     void isHealthyOnlyWhenItsHookSaysSo() {
         var hook = "monitor_hook=echo not today; false";
