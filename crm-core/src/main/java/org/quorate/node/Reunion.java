@@ -67,13 +67,15 @@ final class Reunion {
 
     /**
      * Announces what runs here once another node is known not to have it. Neighbours may point to that one.
+     * A lost node that returns is about to stop its instance, so its clients are called over before that.
      */
     static void announce(NodeStep step, ClusterState before) {
         var after = step.cluster();
         step.holds().all().forEach((id, hold) -> {
             if (hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING
-                    && others(step).anyMatch(other -> isStopped(after, id, other.getKey())
-                            && (!isStopped(before, id, other.getKey()) || hasRejoined(before, other)))
+                    && others(step).anyMatch(other -> wasLost(before, other.getKey()) || (isStopped(after, id,
+                            other.getKey())
+                            && (!isStopped(before, id, other.getKey()) || hasRejoined(before, other))))
                     && Stopgaps.isAtLeastOne(after.configuration(), id)) {
                 step.add(new NodeEffect.Announce(id));
             }
@@ -82,6 +84,11 @@ final class Reunion {
 
     private static boolean isStopped(ClusterState state, ResourceId id, NodeName node) {
         return state.resource(id).on(node).activity() instanceof Activity.Inactive;
+    }
+
+    private static boolean wasLost(ClusterState before, NodeName node) {
+        var known = before.nodes().get(node);
+        return known != null && known.presence() == NodeStatus.Presence.LOST;
     }
 
     private static boolean hasRejoined(ClusterState before, Map.Entry<NodeName, NodeStatus> node) {

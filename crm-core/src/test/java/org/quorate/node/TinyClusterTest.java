@@ -6,6 +6,7 @@ import static org.quorate.state.Story.r;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.ConfigurationEdit.PutResource;
@@ -15,6 +16,7 @@ import org.quorate.model.EditResult;
 import org.quorate.model.Parameter;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.decision.situation.Rewriting;
+import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Story;
@@ -45,6 +47,26 @@ class TinyClusterTest {
 
     private void moved(String from) {
         cluster.until("the group elsewhere", () -> !owner().isEmpty() && !owner().equals(from));
+    }
+
+    @Test
+    void clientsAreCalledOverAsSoonAsANodeReturnsWithASecondInstance() {
+        cluster.ask(new Command.TurnOnGraces(cluster.wall()));
+        cluster.configure(new PutResource(Story.primitive("gate", "exclusivity", "at-least-one")));
+        cluster.pass(Duration.ofSeconds(1));
+        var away = cluster.node(cluster.where("gate"));
+        var others = Stream.of("n1", "n2", "n3").map(cluster::node).filter(node -> node != away).toList();
+        away.cut();
+        cluster.until("a second instance",
+                () -> others.stream().anyMatch(node -> node.active().contains(r("gate"))));
+        cluster.pass(Duration.ofSeconds(1));
+
+        away.heal();
+        cluster.until("an announcement",
+                () -> others.stream().anyMatch(node -> node.said.contains("announces gate")));
+
+        assertThat(cluster.state().resource(r("gate")).on(away.name()).activity())
+                .as("its stop is not reported yet").isInstanceOf(Activity.Unknown.class);
     }
 
     @Test
