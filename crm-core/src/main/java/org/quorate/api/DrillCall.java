@@ -57,12 +57,15 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
                         new TreeMap<>(Map.of("terminate", "true")), clock.instant()));
             }
         }
+        Map<ResourceId, Duration> late = mishap == Mishap.DAEMON ? forecast.ifLate(survival, node) : Map.of();
         return Reply.ok(Reply.fields().put("index", state.position().relevant()).put("node", node.value())
                 .put("does", ActionWords.of(drill))
                 .put("fenced", forecast.isFenced() || mishap == Mishap.FENCE).put("services",
                         Json.list(forecast.fates(), fate -> OutlookCalls.json(fate)
                                 .put("outage", OutlookCalls.millis(
                                         forecast.outages().getOrDefault(fate.service(), Duration.ZERO)))
+                                .putUnlessEmpty("lateOutage", Optional.ofNullable(late.get(fate.service()))
+                                        .map(OutlookCalls::millis).orElse(""))
                                 .done())));
     }
 

@@ -12,29 +12,29 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.Output;
 
 /** The drills of one example beside their forecasts, as rows in target/watching. Not thread-safe. */
-final class DrillFigures {
-
-    static final int RUNS = 5;
+public final class DrillFigures {
 
     private final String example;
+    private final int runs;
     private final List<String> rows = new ArrayList<>();
 
     /** Runs {@code crm drill --json} on a whole cluster. */
     @FunctionalInterface
-    interface OneDrill {
+    public interface OneDrill {
 
         Output run() throws IOException;
     }
 
-    DrillFigures(String example) {
+    public DrillFigures(String example, int runs) {
+        this.runs = runs;
         this.example = example;
     }
 
     /** Adds a row: the medians of forecast and outage in ms, then each run's. */
-    void measure(String mishap, OneDrill drill) throws IOException {
+    public void measure(String mishap, OneDrill drill) throws IOException {
         var forecasts = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
-        for (int run = 0; run < RUNS; run++) {
+        for (int run = 0; run < runs; run++) {
             var output = drill.run();
             assertThat(output.exit()).as("%s, %s: %s", example, mishap, output.text()).isZero();
             var report = JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));

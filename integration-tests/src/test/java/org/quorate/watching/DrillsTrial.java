@@ -19,6 +19,7 @@ import org.quorate.crmsh.lab.Output;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DrillsTrial {
 
+    private static final int RUNS = 5;
     private static final String DEVICES = """
             primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3
             primitive pdu stonith:fence_lab params pcmk_host_list=n1,n2,n3
@@ -83,12 +84,12 @@ class DrillsTrial {
             cluster.useDefaultDetection();
             assertThat(test.cluster().crm(node, "cluster", "health").text()).contains("has not fenced");
 
-            var figures = new DrillFigures(example);
+            var figures = new DrillFigures(example, RUNS);
             for (var mishap : List.of("service", "silence", "daemon", "fence")) {
                 figures.measure(mishap, () -> drill(cluster, token, mishap, entrance));
             }
 
-            assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(DrillFigures.RUNS);
+            assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(RUNS);
             assertThat(test.cluster().crm(test.another(), "cluster", "health").text())
                     .contains("ipmi: fenced", "pdu: fenced");
         }

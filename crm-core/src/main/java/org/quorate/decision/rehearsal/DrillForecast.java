@@ -27,8 +27,8 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
 
     /** How long a killed daemon is away: a pause of 2 s, as under systemd, and its start. */
     private static final Duration DAEMON_AWAY = Duration.ofSeconds(4);
-    /** How soon the exit of a watched process leads to a decision, besides the monitor's own time. */
-    private static final Duration REACTION = Duration.ofMillis(20);
+    /** From the exit of a watched process to its stop, besides the monitor: two commits and a decision. */
+    private static final Duration REACTION = Duration.ofMillis(45);
     /** A silence lasts this much longer than the takeover should take. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -71,6 +71,13 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         return of(fates, fate -> terms(state, fate, node).anyMatch(terms -> terms.guard().hasDeadline())
                 ? lease.plus(grace(state, fate, node))
                 : fate.back().map(back -> back.fenced().orElse(back.taken())).orElse(Duration.ZERO));
+    }
+
+    /** The outages that a killed daemon adds if it is not back within their services' grace. */
+    public SortedMap<ResourceId, Duration> ifLate(Survival survival, NodeName node) {
+        var late = new TreeMap<>(ofNode(survival, Mishap.SILENCE, node).outages());
+        late.keySet().removeAll(outages.keySet());
+        return late;
     }
 
     private static Stream<Terms> terms(ClusterState state, Fate fate, NodeName node) {

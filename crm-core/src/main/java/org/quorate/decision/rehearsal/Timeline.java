@@ -2,6 +2,7 @@ package org.quorate.decision.rehearsal;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -75,12 +76,13 @@ final class Timeline {
         return one.compareTo(other) > 0 ? one : other;
     }
 
+    /** The newest time on any node. A clone's first starts are slow, because they run at once. */
     private Optional<Duration> lastTime(Work work) {
         return work instanceof Run run
                 ? before.resource(run.resource()).nodes().values().stream()
                         .flatMap(known -> Stream.ofNullable(known.operations().get(run.key())))
-                        .map(OpRecord::took)
-                        .max(Duration::compareTo).or(() -> recorded.apply(run))
+                        .max(Comparator.comparing(OpRecord::at)).map(OpRecord::took)
+                        .or(() -> recorded.apply(run))
                 : recorded.apply(work);
     }
 }

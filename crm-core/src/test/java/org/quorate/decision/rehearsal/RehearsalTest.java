@@ -7,8 +7,10 @@ import static org.quorate.state.Story.primitive;
 import static org.quorate.state.Story.r;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -29,6 +31,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.OpRecord;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
 
@@ -207,6 +210,37 @@ class RehearsalTest {
         var back = forecast.fates().getFirst().back().orElseThrow();
         assertThat(back.taken()).isGreaterThanOrEqualTo(Duration.ofMillis(500));
         assertThat(forecast.outages()).containsEntry(r("web"), back.after().minus(back.taken()));
+    }
+
+    @Test
+    void anOperationTakesAsLongAsItLastDidOnAnyNode() {
+        var state = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\nclone webs web")
+                .state();
+        state = started(state, "n1", NOON.plusSeconds(1), Duration.ofSeconds(9));
+        state = started(state, "n3", NOON.plusSeconds(2), Duration.ofSeconds(3));
+        var survival = new Survival(state, NOON.plusSeconds(3), voters(3), _ -> Optional.empty());
+
+        var outages = DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages();
+
+        assertThat(outages.get(r("webs"))).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
+    }
+
+    private static ClusterState started(ClusterState state, String node, Instant at, Duration took) {
+        var web = state.resource(r("web"));
+        var known = web.on(n(node));
+        var start = Objects.requireNonNull(known.operations().get("start_0"));
+        return state.with(r("web"), web.with(n(node), known.withOperation("start_0",
+                new OpRecord(start.action(), 0, start.status(), at, took, "", start.digest()))));
+    }
+
+    @Test
+    void aKilledDaemonInterruptsADiskOnlyIfItComesBackLate() {
+        var survival = new Survival(running(3, DISK, DEVICE), NOON, voters(3), _ -> Optional.empty());
+
+        var forecast = DrillForecast.ofNode(survival, Mishap.DAEMON, n("n1"));
+
+        assertThat(forecast.outages()).containsOnlyKeys(r("db"));
+        assertThat(forecast.ifLate(survival, n("n1"))).containsOnlyKeys(DISK.id());
     }
 
     @Test

@@ -201,7 +201,8 @@ public final class MysqlDrbd implements Service {
                 .contains("cs:Connected ro:Primary/Secondary ds:UpToDate/UpToDate ");
     }
 
-    private static List<String> client() {
+    /** The command line of a client. No word of it needs quotes. */
+    public static List<String> client() {
         return List.of("mariadb", "--no-defaults", "--host=" + ADDRESS, "--user=" + ACCOUNT,
                 "--password=" + ACCOUNT, "--connect-timeout=1", "--batch", "--skip-column-names",
                 "--database=shop");

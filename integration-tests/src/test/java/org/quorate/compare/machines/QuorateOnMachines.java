@@ -2,6 +2,7 @@ package org.quorate.compare.machines;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.LabCluster;
@@ -10,6 +11,7 @@ import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
+import org.quorate.crmsh.lab.Output;
 
 /** This checkout's distribution. Commands and queries go to the arbiter, where they are quick. */
 final class QuorateOnMachines implements MachineStack {
@@ -44,6 +46,14 @@ final class QuorateOnMachines implements MachineStack {
     @Override
     public void setProperty(String name, String value) throws IOException {
         crm("configure", "property", name + "=" + value);
+    }
+
+    /** The check connects to the database, as its clients do. */
+    Output drill(String mishap, String target) throws IOException {
+        return arbiter.exec(List.of(cluster.home().resolve("bin/crm").toString(), "--settings",
+                cluster.folder(arbiter).resolve("quorated.conf").toString(), "drill", mishap, target, "--yes",
+                "--json", "--check", String.join(" ", MysqlDrbd.client()) + " --execute='select 1'"),
+                Duration.ofMinutes(6));
     }
 
     private void crm(String... words) throws IOException {

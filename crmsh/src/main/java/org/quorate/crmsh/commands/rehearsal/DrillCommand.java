@@ -1,6 +1,7 @@
 package org.quorate.crmsh.commands.rehearsal;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.quorate.codec.Json;
@@ -62,7 +63,12 @@ public record DrillCommand(Session session) {
             long begun = System.nanoTime();
             session.api().post("/v1/drill", request.put("index", plan.whole("index")));
             var trouble = watch(before, plan, mishap, check);
-            report(new DrillReport(longest(plan, "outage"), check.answers(begun), System.nanoTime()),
+            boolean wasLate = session.status(ANSWER).filter(now -> wasLate(plan, before, now)).isPresent();
+            if (wasLate && !arguments.wantsJson()) {
+                session.say("The daemon was not back in time. A longer grace would give it more.");
+            }
+            report(new DrillReport(longest(plan, wasLate ? "lateOutage" : "outage"), check.answers(begun),
+                    System.nanoTime()),
                     arguments, trouble);
         }
     }
@@ -78,9 +84,33 @@ public record DrillCommand(Session session) {
                 + String.join(", ", fate.list("nodes", JsonAt::text))
                 + "; clients would get no answer for about " + Seconds.text(fate.field("outage").duration())
                 + (fate.flag("fencingUnknown", false) ? " and the fencing" : "")));
-        if (hit.isEmpty()) {
+        var graced = graced(plan);
+        graced.forEach(fate -> session.say("  " + fate.text("service")
+                + " serves on if the daemon is back within its grace. Otherwise it moves, "
+                + plan.text("node")
+                + " may be fenced or reset, and clients get no answer for about "
+                + Seconds.text(fate.field("lateOutage").duration())));
+        if (hit.isEmpty() && graced.isEmpty()) {
             session.say("  No service would be interrupted.");
         }
+    }
+
+    private static List<JsonAt> graced(JsonAt plan) {
+        return plan.field("services").items().stream().filter(fate -> fate.has("lateOutage")).toList();
+    }
+
+    /** Whether a service has moved that would have stayed if its daemon had been back in time. */
+    private static boolean wasLate(JsonAt plan, ClusterStatus before, ClusterStatus now) {
+        return graced(plan).stream().map(fate -> fate.text("service"))
+                .anyMatch(service -> !places(before, service).containsAll(places(now, service)));
+    }
+
+    private static List<String> places(ClusterStatus status, String resource) {
+        return status.resources().stream().flatMap(line -> line.container().equals(resource)
+                ? places(status, line.id()).stream()
+                : line.running().stream().filter(_ -> line.id().equals(resource))
+                        .map(place -> resource + " " + place.role() + " " + place.node()))
+                .toList();
     }
 
     /** A script must say yes itself. */
@@ -116,7 +146,8 @@ public record DrillCommand(Session session) {
                     : "; see crm status");
         }
         if (!await(() -> session.status(ANSWER).filter(now -> now.transition().isSettled()
-                && (plan.flag("fenced", false) || now.node(node).filter(NodeLine::isUp).isPresent()))
+                && (plan.flag("fenced", false) || wasLate(plan, before, now)
+                        || now.node(node).filter(NodeLine::isUp).isPresent()))
                 .isPresent(), RECOVERY)) {
             return "the cluster has not recovered within " + RECOVERY.toMinutes()
                     + " minutes; see crm status";
