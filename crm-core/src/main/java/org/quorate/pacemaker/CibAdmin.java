@@ -3,6 +3,8 @@ package org.quorate.pacemaker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.pacemaker.ToolOptions.Given;
@@ -14,6 +16,7 @@ final class CibAdmin {
             .flag("modify", "-M").flag("replace", "-R").flag("delete", "-D").flag("delete-all", "-d")
             .flag("patch", "-P").flag("upgrade", "-u").flag("erase", "-E").flag("bump", "-B")
             .flag("allow-create", "-c").flag("no-children", "-n").flag("local", "-l")
+            .flag("node-path", "-e")
             .flag("sync-call", "-s").flag("force", "-f").value("timeout", "-t").value("node", "-N")
             .value("user", "-U").value("xml-text", "-X").value("xml-file", "-x").flag("xml-pipe", "-p")
             .value("scope", "-o", "--obj_type").value("xpath", "-A");
@@ -50,6 +53,8 @@ final class CibAdmin {
             case "delete", "delete-all" -> files.change(root, delete(root, what.equals("delete-all")));
             case "patch" -> files.change(root, CibPatch.apply(root, input()));
             case "upgrade" -> ToolStep.Says.NOTHING; // The CIB always has the newest schema.
+            case "erase" ->
+                throw new Refused(CrmExit.NOT_IMPLEMENTED, "that is done by: crm configure erase");
             default -> throw new Refused(CrmExit.NOT_IMPLEMENTED, "--" + what + " is not supported");
         };
     }
@@ -61,12 +66,22 @@ final class CibAdmin {
         if (found.isEmpty()) {
             throw new Refused(CrmExit.NO_SUCH, "nothing there matches " + given.needed("xpath"));
         }
+        if (given.has("node-path") && given.has("xpath")) {
+            return new ToolStep.Says(CrmExit.OK,
+                    MonitorText.text(found.stream().map(way -> xpath(root, way)).toList()), "");
+        }
         var elements = found.stream().map(way -> Tree.at(root, way))
                 .map(element -> given.has("no-children") ? element.withChildren(List.of()) : element)
                 .toList();
         return new ToolStep.Says(CrmExit.OK, ElementText.indented(elements.size() == 1
                 ? elements.getFirst()
                 : Element.of("xpath-query").withChildren(elements)), "");
+    }
+
+    private static String xpath(Element root, List<Integer> way) {
+        return IntStream.rangeClosed(0, way.size()).mapToObj(depth -> Tree.at(root, way.subList(0, depth)))
+                .map(step -> "/" + step.name() + (step.id().isEmpty() ? "" : "[@id='" + step.id() + "']"))
+                .collect(Collectors.joining());
     }
 
     private List<List<Integer>> selected(Element root) {

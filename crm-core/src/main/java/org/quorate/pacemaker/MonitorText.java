@@ -97,6 +97,9 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
             lines.add(counted(cluster.nodes().size(), "node") + " configured");
             lines.add(counted(report.count(_ -> true), "resource instance") + " configured" + exceptions());
         }
+        if (display.has(Section.OPTIONS)) {
+            lines.addAll(options());
+        }
         return lines.stream().map(line -> ITEM + line).toList();
     }
 
@@ -116,10 +119,28 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
         return parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")";
     }
 
+    private List<String> options() {
+        var options = report.cluster().options();
+        return List.of("STONITH of failed nodes " + (options.isFencingEnabled() ? "enabled" : "disabled"),
+                "Cluster is " + (options.isSymmetric() ? "symmetric" : "asymmetric"),
+                "No quorum policy: " + switch (options.value("no-quorum-policy")) {
+                    case "ignore" -> "Ignore";
+                    case "freeze" -> "Freeze resources";
+                    case "demote" -> "Demote promotable resources and stop all other resources";
+                    case "fence", "suicide" -> "Suicide";
+                    default -> "Stop ALL resources";
+                });
+    }
+
     private List<String> maintenance() {
-        return display.has(Section.OPTIONS) && report.cluster().options().isMaintenance()
-                ? List.of("              *** Resource management is DISABLED ***",
-                        "  The cluster will not attempt to start, stop or recover services")
+        var options = report.cluster().options();
+        var heading = "*** Resource management is DISABLED ***";
+        if (display.has(Section.MAINT_MODE) && options.isMaintenance()) {
+            return List.of(" ".repeat(14) + heading,
+                    "  The cluster will not attempt to start, stop or recover services");
+        }
+        return display.has(Section.MAINT_MODE) && options.isOn("stop-all-resources")
+                ? List.of("    " + heading, "  The cluster will keep all resources stopped")
                 : List.of();
     }
 
@@ -133,12 +154,7 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
         for (var node : report.cluster().nodes().stream().filter(display::shows).toList()) {
             var state = state(node) + health(node);
             if (display.has(Style.GROUP_BY_NODE)) {
-                lines.add(ITEM + "Node " + name(node) + ": " + state + ":");
-                lines.add("  " + ITEM + "Resources:");
-                node.running().stream().filter(display::shows)
-                        .flatMap(resource -> resource.primitives().stream())
-                        .forEach(primitive -> lines.add("   "
-                                + " " + ITEM + ResourceLines.line(primitive, false)));
+                lines.addAll(withResources(node, state));
             } else if (!display.has(Style.SHOW_DETAIL) && state.matches("online|OFFLINE")) {
                 plain.computeIfAbsent(state.replace("online", "Online"), _ -> new ArrayList<>())
                         .add(node.name());
@@ -148,6 +164,20 @@ record MonitorText(Report report, MonitorView display, List<Fencing> fencings) {
         }
         plain.forEach((state, names) -> lines.add(ITEM + state + ": [ " + String.join(" ", names) + " ]"));
         return lines;
+    }
+
+    private List<String> withResources(Node node, String state) {
+        var running = node.running().stream().filter(display::shows).toList();
+        if (display.has(Style.BRIEF) && running.isEmpty()) {
+            return List.of();
+        }
+        var resources = display.has(Style.BRIEF)
+                ? BriefLines.of(running).withoutNodes()
+                : running.stream().flatMap(resource -> resource.primitives().stream())
+                        .map(primitive -> ResourceLines.line(primitive, false));
+        return Stream.concat(
+                Stream.of(ITEM + "Node " + name(node) + ": " + state + ":", "  " + ITEM + "Resources:"),
+                resources.map(line -> "    " + ITEM + line)).toList();
     }
 
     private static String state(Node node) {

@@ -24,7 +24,7 @@ record MonitorView(Set<Section> sections, Set<Style> styles, String node, String
 
     /** The parts of the report, as {@code --include} names them. */
     enum Section {
-        STACK, DC, TIMES, COUNTS, OPTIONS,
+        STACK, DC, TIMES, COUNTS, MAINT_MODE, OPTIONS,
         // These follow the summary.
         NODES, RESOURCES, ATTRIBUTES, FAILCOUNTS, OPERATIONS, FAILURES,
         // The history of fencing.
@@ -35,11 +35,11 @@ record MonitorView(Set<Section> sections, Set<Style> styles, String node, String
 
     /** The options that change how a section looks. */
     enum Style {
-        INACTIVE, GROUP_BY_NODE, SHOW_DETAIL, TIMING_DETAILS
+        INACTIVE, GROUP_BY_NODE, SHOW_DETAIL, TIMING_DETAILS, BRIEF
     }
 
     private static final String ALL = "*";
-    private static final Set<Section> SUMMARY = EnumSet.range(Section.STACK, Section.OPTIONS);
+    private static final Set<Section> SUMMARY = EnumSet.range(Section.STACK, Section.MAINT_MODE);
     private static final Set<Section> FENCING = EnumSet.range(Section.FENCING_FAILED,
             Section.FENCING_SUCCEEDED);
     private static final Map<String, Section> FLAGS = Map.of("show-node-attributes", Section.ATTRIBUTES,
@@ -76,6 +76,7 @@ record MonitorView(Set<Section> sections, Set<Style> styles, String node, String
 
     private static EnumSet<Section> usual() {
         var sections = EnumSet.range(Section.STACK, Section.RESOURCES);
+        sections.remove(Section.OPTIONS);
         sections.addAll(List.of(Section.FAILURES, Section.FENCING_FAILED, Section.FENCING_PENDING));
         return sections;
     }
@@ -100,7 +101,6 @@ record MonitorView(Set<Section> sections, Set<Style> styles, String node, String
             case "all", "none" -> EnumSet.allOf(Section.class);
             case "summary" -> SUMMARY;
             case "fencing" -> FENCING;
-            case "maint-mode" -> Set.of(Section.OPTIONS);
             default -> Set.of(EnumWords.parse(Section.class, word.replaceFirst(":.*", ""))
                     .orElseThrow(() -> new Refused(CrmExit.USAGE, "there is no section '" + word + "'"
                             + Suggestion.hint(word, EnumWords.all(Section.class)))));

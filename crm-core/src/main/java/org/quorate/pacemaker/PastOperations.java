@@ -7,7 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import org.quorate.agent.ExitCode;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
@@ -24,18 +26,9 @@ import org.quorate.policy.faults.FailCounts;
 record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries, Score count,
         Instant lastFailure) {
 
-    private static final int INVALID_PARAMETER = 2;
-    private static final int NOT_INSTALLED = 5;
-    private static final int NOT_RUNNING = 7;
-    private static final int PROMOTED = 8;
-    private static final Map<Integer, String> EXITS = Map.ofEntries(Map.entry(0, "ok"), Map.entry(1, "error"),
-            Map.entry(INVALID_PARAMETER, "invalid parameter"), Map.entry(3, "unimplemented feature"),
-            Map.entry(4, "insufficient privileges"), Map.entry(NOT_INSTALLED, "not installed"),
-            Map.entry(6, "not "
-                    + "configured"),
-            Map.entry(NOT_RUNNING, "not running"), Map.entry(PROMOTED, "promoted"), Map.entry(9, "promoted "
-                    + "(failed)"),
-            Map.entry(190, "OCF_DEGRADED"), Map.entry(191, "promoted (degraded)"));
+    private static final Set<ExitCode> FINDINGS = Set.of(ExitCode.OK, ExitCode.NOT_RUNNING,
+            ExitCode.PROMOTED);
+    private static final Set<ExitCode> REFUSALS = Set.of(ExitCode.ARGS, ExitCode.NOT_INSTALLED);
     private static final Map<Integer, String> STATUSES = Map.of(-1, "pending", 0, "complete", 1, "Cancelled",
             2,
             "Timed Out", 3, "NOT SUPPORTED", 4, "Error", 7, "Not installed");
@@ -75,7 +68,7 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
         var failures = new LinkedHashMap<String, HistoryEntry>();
         for (var entry : entries) {
             boolean isOrdinary = entry.status() == 0 && (entry.exit() == entry.expectedExit()
-                    || (isProbe(entry) && List.of(0, NOT_RUNNING, PROMOTED).contains(entry.exit())));
+                    || (isProbe(entry) && FINDINGS.contains(ExitCode.of(entry.exit()))));
             if (!entry.isPending() && !isOrdinary && (resource.status().isFailed() || !isRefusal(entry))
                     && entry.expectedExit() >= 0) {
                 failures.put(key(entry), entry);
@@ -94,7 +87,7 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
 
     /** That is no failure: the resource need not be able to run on every node. */
     private static boolean isRefusal(HistoryEntry entry) {
-        return isProbe(entry) && (entry.exit() == INVALID_PARAMETER || entry.exit() == NOT_INSTALLED);
+        return isProbe(entry) && REFUSALS.contains(ExitCode.of(entry.exit()));
     }
 
     /** Those of the instance that runs now, and those under way. */
@@ -109,7 +102,11 @@ record PastOperations(Primitive resource, Node node, List<HistoryEntry> entries,
     }
 
     static String exit(HistoryEntry entry) {
-        return EXITS.getOrDefault(entry.exit(), "unknown");
+        var code = ExitCode.of(entry.exit());
+        if (code.number() != entry.exit()) {
+            return "unknown";
+        }
+        return code == ExitCode.DEGRADED ? "OCF_DEGRADED" : code.text();
     }
 
     static String status(HistoryEntry entry) {

@@ -27,8 +27,15 @@ record ResourceLines(Report report, MonitorView display) {
             return List.of();
         }
         var lines = new ArrayList<String>();
-        report.cluster().resources().stream()
-                .filter(resource -> isByNode ? !isWhollyActive(resource) : isListed(resource))
+        var listed = report.cluster().resources().stream()
+                .filter(resource -> isByNode ? !isWhollyActive(resource) : isListed(resource)).toList();
+        boolean isCounted = display.has(Style.BRIEF) && !isByNode;
+        if (isCounted) {
+            var brief = BriefLines.of(listed);
+            (display.has(Style.INACTIVE) ? brief.all() : brief.active())
+                    .forEach(line -> lines.add(ITEM + line));
+        }
+        listed.stream().filter(resource -> !(isCounted && resource instanceof Primitive))
                 .forEach(resource -> add(resource, ITEM, lines));
         var kind = isByNode ? "inactive " : display.has(Style.INACTIVE) ? "" : "active ";
         if (lines.isEmpty()) {
@@ -70,7 +77,11 @@ record ResourceLines(Report report, MonitorView display) {
                     + remarks(resource,
                             hidden == 0 ? "" : hidden + (hidden == 1 ? " member" : " members") + " inactive")
                     + ":");
-            members.forEach(member -> add(member, "  " + item, lines));
+            if (display.has(Style.BRIEF)) {
+                BriefLines.of(resource.children()).all().forEach(line -> lines.add("  " + item + line));
+            } else {
+                members.forEach(member -> add(member, "  " + item, lines));
+            }
         }
     }
 
@@ -106,7 +117,8 @@ record ResourceLines(Report report, MonitorView display) {
             var stopped = item + "Stopped" + (Report.isDisabled(clone) ? " (disabled)" : "");
             report.cluster().nodes().stream().filter(node -> !used.contains(node))
                     .collect(Collectors.groupingBy(
-                            node -> bracketed(PastOperations.refusal(clone, node::equals).stream()),
+                            node -> bracketed(PastOperations.refusal(clone, node::equals).stream()
+                                    .filter(_ -> clone.children().getFirst() instanceof Primitive)),
                             TreeMap::new, Collectors.toList()))
                     .forEach((why, nodes) -> addNodes(stopped + why, nodes, lines));
         }

@@ -56,6 +56,7 @@ class CrmMonTest {
     @ParameterizedTest
     @ValueSource(strings = {"-1", "-1 -r -f", "-1 -A -L -c", "-1 -n -D", "-1 -nr", "-1 -ot --include "
             + "none,operations",
+            "-1 -b", "-1 -br", "-1 -bn", "-1 -bnr", "-1 --include options", "-1 --include none,summary",
             "-1 -o", "-1 --include none,nodes --node n1", "-1 --resource g -D", "-1 -r --exclude "
                     + "summary,failures"})
     void printsPacemakersLines(String options) throws IOException, InterruptedException {
@@ -93,6 +94,9 @@ class CrmMonTest {
                 state("not installed and stopped", onN2, "$0" + probed("g2", DUMMY, 5)),
                 state("an instance is not installed", "(?s)(" + onN2 + ").*?</lrm_resource>",
                         "$1" + probed("db", "class='ocf' provider='heartbeat' type='Stateful'", 5)),
+                state("a cloned group is not installed", onN2, "$0" + probed("gp", DUMMY, 5)),
+                state("all is to stop", "<nvpair id=\"o1\"",
+                        "<nvpair id='s' name='stop-all-resources' value='true'/>$0"),
                 state("a sick node", "name=\"site\" value=\"b\"", "name='#health-disk' value='red'",
                         "<nvpair id=\"o1\"",
                         "<nvpair id='h' name='node-health-strategy' value='only-green'/>$0"));

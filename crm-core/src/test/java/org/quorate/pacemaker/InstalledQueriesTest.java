@@ -25,7 +25,7 @@ class InstalledQueriesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-o constraints", "-o nodes", "-o rsc_defaults", "-A //nvpair[@name='site']",
-            "-A //node[@id>3]", "-A //nope", "-A //group -n"})
+            "-A //node[@id>3]", "-A //nope", "-A //group -n", "-A //group/primitive -e"})
     void cibadmin(String options) throws IOException, InterruptedException {
         answersTheSame("cibadmin -Q " + options);
     }

@@ -30,6 +30,27 @@ class FencingRulesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"a, x, false", "a, y, false", "b, x, true"})
+    void aChangedDeviceUnfencesAgainUnlessOnlyItsLoginHasChanged(String disk, String password,
+            boolean again) {
+        var device = device().replace("/>",
+                ">" + meta("provides", "unfencing") + "<instance_attributes id='i'>"
+                        + property("devices", disk) + property("password", password)
+                        + "</instance_attributes></primitive>");
+        // The digests are those of devices=a, with and without password=x.
+        var unfenced = "<transient_attributes id='n1'><instance_attributes id='t'>"
+                + property("#node-unfenced", "1")
+                + property("#digests-all", "fence:fence_test:ef5fc7d86d8bbe5722a70c2f6f3f461d,")
+                + property("#digests-secure", "fence:fence_test:186f6f15346a68e894dea2be8c97dfb8,")
+                + "</instance_attributes></transient_attributes>";
+        var xml = xml(property("stonith-enabled", "true"), device + dummy("web", ""), "", "")
+                .replace("<lrm id='n1'>", unfenced + "<lrm id='n1'>");
+
+        assertThat(steps(CibXml.read(xml.getBytes(StandardCharsets.UTF_8))))
+                .filteredOn("fence  n1 on"::equals).hasSize(again ? 1 : 0);
+    }
+
+    @ParameterizedTest
     @CsvSource({"poweroff, off", "off, off", "reboot, reboot"})
     void poweroffIsAnOldWordForOff(String word, String kind) {
         var xml = xml(property("stonith-enabled", "true") + property("stonith-action", word), device(), "",

@@ -1,6 +1,7 @@
 package org.quorate.policy.fencing;
 
 import java.util.List;
+import java.util.Set;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
@@ -14,6 +15,9 @@ import org.quorate.state.Reason;
 
 /** Unfences nodes again when the parameters of their unfencing devices have changed. */
 final class ChangedDevices {
+
+    /** A change of only these is no reason. */
+    private static final Set<String> PRIVATE = Set.of("passwd", "password", "user");
 
     private ChangedDevices() {}
 
@@ -40,12 +44,16 @@ final class ChangedDevices {
 
     /** The node carries the digests of the devices that unfenced it as {@code id:agent:digest,}. */
     private static List<Primitive> changed(Cluster cluster, List<Primitive> devices, Node node) {
-        var recorded = node.attribute("#digests-all").orElse("");
-        if (recorded.isEmpty()) {
+        var all = node.attribute("#digests-all").orElse("");
+        if (all.isEmpty()) {
             return List.of();
         }
+        var secure = node.attribute("#digests-secure").orElse("");
         var digests = new Digests(new OperationSettings(cluster));
-        return devices.stream().filter(device -> !recorded.contains(
-                device.id() + ":" + device.agentType() + ":" + digests.ofDevice(device, node))).toList();
+        return devices.stream().filter(device -> {
+            var name = device.id() + ":" + device.agentType() + ":";
+            return !all.contains(name + digests.ofDevice(device, node, Set.of()))
+                    && !secure.contains(name + digests.ofDevice(device, node, PRIVATE));
+        }).toList();
     }
 }

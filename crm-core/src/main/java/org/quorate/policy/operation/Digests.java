@@ -119,10 +119,10 @@ public final class Digests {
         return compare(all, entry.detail().xml());
     }
 
-    /** The digest of all parameters with which a fence device unfences a node. */
-    public String ofDevice(Primitive device, Node node) {
-        var all = new TreeMap<>(settings.parameters(device, node));
-        all.keySet().removeIf(name -> NOT_DIGESTED.contains(name) || name.startsWith("CRM_meta"));
+    /** The digest of the parameters with which a fence device unfences a node. */
+    public String ofDevice(Primitive device, Node node, Set<String> leftOut) {
+        var all = parameters(device, "", 0, node);
+        all.keySet().removeAll(leftOut);
         return digest(all);
     }
 
