@@ -44,6 +44,10 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
                         .orElseThrow(() -> refusal(id + " has no monitor, so the cluster would not notice")))
                 .orElseGet(() -> DrillForecast.ofNode(survival, mishap, node));
         refuseIfHarmful(snapshot, forecast, mishap, node);
+        if (mishap == Mishap.DAEMON) {
+            // A daemon that returns late costs as much as a silence.
+            refuseIfHarmful(snapshot, DrillForecast.ofNode(survival, Mishap.SILENCE, node), mishap, node);
+        }
         var drill = new Command.Drill(Call.key(body), mishap, node, status.life(),
                 resource.map(ResourceId::value).orElse(""),
                 Duration.ofSeconds(forecast.silence().toSeconds() + 1), clock.instant());
@@ -59,7 +63,7 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
         }
         Map<ResourceId, Duration> late = mishap == Mishap.DAEMON ? forecast.ifLate(survival, node) : Map.of();
         return Reply.ok(Reply.fields().put("index", state.position().relevant()).put("node", node.value())
-                .put("does", ActionWords.of(drill))
+                .put("does", ActionWords.of(drill)).putUnlessEmpty("resource", drill.resource())
                 .put("fenced", forecast.isFenced() || mishap == Mishap.FENCE).put("services",
                         Json.list(forecast.fates(), fate -> OutlookCalls.json(fate)
                                 .put("outage", OutlookCalls.millis(
@@ -97,7 +101,7 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
             throw refusal("no fence device is configured");
         }
         if ((mishap == Mishap.FENCE || forecast.isFenced()) && node.equals(snapshot.view().node())) {
-            throw refusal(node + " would be fenced, and could not report; use another node");
+            throw refusal(node + " may be fenced, and then could not report; use another node");
         }
     }
 

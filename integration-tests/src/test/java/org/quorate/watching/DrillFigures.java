@@ -15,7 +15,6 @@ import org.quorate.crmsh.lab.Output;
 public final class DrillFigures {
 
     private final String example;
-    private final int runs;
     private final List<String> rows = new ArrayList<>();
 
     /** Runs {@code crm drill --json} on a whole cluster. */
@@ -25,13 +24,12 @@ public final class DrillFigures {
         Output run() throws IOException;
     }
 
-    public DrillFigures(String example, int runs) {
-        this.runs = runs;
+    public DrillFigures(String example) {
         this.example = example;
     }
 
     /** Adds a row: the medians of forecast and outage in ms, then each run's. */
-    public void measure(String mishap, OneDrill drill) throws IOException {
+    public void measure(String mishap, int runs, OneDrill drill) throws IOException {
         var forecasts = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
         for (int run = 0; run < runs; run++) {

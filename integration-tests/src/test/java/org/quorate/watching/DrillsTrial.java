@@ -84,9 +84,9 @@ class DrillsTrial {
             cluster.useDefaultDetection();
             assertThat(test.cluster().crm(node, "cluster", "health").text()).contains("has not fenced");
 
-            var figures = new DrillFigures(example, RUNS);
+            var figures = new DrillFigures(example);
             for (var mishap : List.of("service", "silence", "daemon", "fence")) {
-                figures.measure(mishap, () -> drill(cluster, token, mishap, entrance));
+                figures.measure(mishap, RUNS, () -> drill(cluster, token, mishap, entrance));
             }
 
             assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(RUNS);
@@ -102,6 +102,11 @@ class DrillsTrial {
         test.awaitView("all is at home", ClusterUnderTest.RECOVERY, view -> view.isSettled()
                 && view.places().entrySet().containsAll(entrance.homes().entrySet()));
         var node = test.active(entrance.address());
+        if (mishap.equals("daemon")) {
+            // An at-least-one address stays up there, and a repeat would draw the client back to it.
+            test.await("the last announcement is over", ClusterUnderTest.RECOVERY,
+                    () -> node.exec("pgrep", "-x", "announce-addres").exit() == 1);
+        }
         var output = cluster.remotely(token, test.another(node), "drill", mishap,
                 mishap.equals("service") ? entrance.server() : node.name(), "--check", entrance.url(),
                 "--yes",

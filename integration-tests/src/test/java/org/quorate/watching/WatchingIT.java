@@ -212,6 +212,46 @@ class WatchingIT {
     }
 
     @Test
+    void noDrillBeginsThatCouldGetTheShellsOwnNodeFenced() throws IOException {
+        cluster.crm("-w configure primitive data ocf:quorate:Dummy meta isolation=fence");
+        try {
+            test.awaitSettled();
+            var node = test.active("data");
+            for (var mishap : List.of("daemon", "silence", "fence")) {
+                assertRefused(test.cluster().crm(node, "drill", mishap, node.name()), "use another node");
+            }
+        } finally {
+            cluster.crm("-w -F configure delete data");
+        }
+    }
+
+    @Test
+    void aChangeAfterThePlanStopsADrillOnlyIfItChangesThePlan() throws IOException {
+        var node = test.active("web").name();
+
+        var unrelated = drillAfter("node status-attr n1 set unrelated 1");
+        assertThat(unrelated.exit()).as(unrelated.text()).isZero();
+        test.await("the failure is forgotten", ClusterUnderTest.RECOVERY,
+                () -> !test.resource("web").has("failed"));
+        test.awaitSettled();
+        try {
+            assertRefused(drillAfter("resource ban service " + node), "so has the plan");
+        } finally {
+            cluster.crm("-w resource clear service");
+        }
+    }
+
+    /** The first check makes the change, and the others fail until it is done. */
+    private Output drillAfter(String change) throws IOException {
+        var crm = ClusterUnderTest.HOME.resolve("bin/crm") + " --settings "
+                + test.cluster().folder(first).resolve("quorated.conf");
+        first.exec("rm", "-rf", "/run/change");
+        return test.cluster().crm(first, "drill", "service", "web", "--yes", "--check",
+                "if mkdir /run/change; then (" + crm + " -w " + change
+                        + "; : >/run/change/done) & fi; test -e /run/change/done");
+    }
+
+    @Test
     void noDrillBeginsThatAServiceWouldNotSurvive() throws IOException {
         var node = test.active("web").name();
         cluster.crm("configure location only service rule -inf: #uname ne " + node);

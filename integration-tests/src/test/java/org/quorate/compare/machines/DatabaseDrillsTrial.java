@@ -25,14 +25,15 @@ class DatabaseDrillsTrial {
             var stack = new QuorateOnMachines(lab, Protection.DEVICE);
             try (var rig = new DatabaseRig(lab, stack, LOGS)) {
                 rig.begin(Map.of());
-                var figures = new DrillFigures("mysql-drbd", 1);
+                var figures = new DrillFigures("mysql-drbd");
                 // The lab knows only the daemons that it has started, so that drill comes last. They start
                 // too slowly for the grace here, and the drill must still come to its end.
                 for (var mishap : List.of("service", "fence", "silence", "daemon")) {
-                    rig.mend();
-                    var target = mishap.equals("service") ? "database" : rig.serving().name();
-                    figures.measure(mishap, () -> stack.drill(mishap, target));
-
+                    figures.measure(mishap, mishap.equals("daemon") ? 1 : 3, () -> {
+                        rig.mend();
+                        return stack.drill(mishap,
+                                mishap.equals("service") ? "database" : rig.serving().name());
+                    });
                     assertThat(MysqlDrbd.missingUpTo(lab, rig.writer().good())).isEmpty();
                 }
             }

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -25,6 +26,8 @@ final class ClientCheck implements AutoCloseable {
 
     private static final int ATTEMPT_MS = 1000;
     private static final Duration COMMAND_LIMIT = Duration.ofSeconds(5);
+    /** From its second byte: the rest of a short length, packet 0, and protocol 10. */
+    private static final byte[] MYSQL_GREETING = {0, 0, 0, 10};
 
     private final Attempt attempt;
     private final Duration period;
@@ -58,6 +61,7 @@ final class ClientCheck implements AutoCloseable {
             }
             if (uri.getHost() != null && uri.getScheme().equals("tcp") && uri.getPort() > 0
                     && uri.getPort() <= 0xffff) {
+                refuseMysql(uri);
                 return new ClientCheck(() -> connects(uri), Duration.ofMillis(10), 200);
             }
         } catch (URISyntaxException e) {
@@ -85,6 +89,24 @@ final class ClientCheck implements AutoCloseable {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), ATTEMPT_MS);
             return true;
+        }
+    }
+
+    /** After {@code max_connect_errors} connections without a login, it locks the client's host out. */
+    private static void refuseMysql(URI uri) {
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort()), ATTEMPT_MS);
+            socket.setSoTimeout(ATTEMPT_MS);
+            var in = socket.getInputStream();
+            in.skipNBytes(1);
+            if (Arrays.equals(in.readNBytes(MYSQL_GREETING.length), MYSQL_GREETING)) {
+                throw Refusal
+                        .because("that is MySQL, which would block this host after 100 connections without "
+                                + "a login; use: --check 'mysqladmin -h " + uri.getHost() + " -P "
+                                + uri.getPort() + " ping'");
+            }
+        } catch (IOException e) {
+            // Most servers wait for the client to speak first.
         }
     }
 

@@ -39,7 +39,6 @@ public record DrillCommand(Session session) {
         var mishap = options.words().stream().findFirst().flatMap(word -> EnumWords.parse(Mishap.class, word))
                 .filter(_ -> options.words().size() == 2)
                 .orElseThrow(() -> Refusal.usage("usage: crm drill " + USAGE));
-        var before = session.clusterStatus();
         var request = Json.object().put("mishap", EnumWords.word(mishap)).put("target",
                 options.words().getLast());
         var plan = session.api().ask("/v1/drill", request);
@@ -60,10 +59,12 @@ public record DrillCommand(Session session) {
                 throw Refusal.because("the check gets no answer even now; nothing was done");
             }
             confirm(options);
+            var before = session.clusterStatus();
             long begun = System.nanoTime();
-            session.api().post("/v1/drill", request.put("index", plan.whole("index")));
+            begin(request, plan);
             var trouble = watch(before, plan, mishap, check);
-            boolean wasLate = session.status(ANSWER).filter(now -> wasLate(plan, before, now)).isPresent();
+            boolean wasLate = !graced(plan).isEmpty()
+                    && session.status(ANSWER).filter(now -> wasLate(plan, before, now)).isPresent();
             if (wasLate && !arguments.wantsJson()) {
                 session.say("The daemon was not back in time. A longer grace would give it more.");
             }
@@ -71,6 +72,23 @@ public record DrillCommand(Session session) {
                     System.nanoTime()),
                     arguments, trouble);
         }
+    }
+
+    /** Agents write attributes while the operator reads. That matters only if it changes what would happen. */
+    private void begin(Json.Fields request, JsonAt confirmed) {
+        var plan = session.api().ask("/v1/drill", request);
+        if (!consequences(plan).equals(consequences(confirmed))) {
+            throw Refusal.because("the cluster has changed, and so has the plan; nothing was done");
+        }
+        session.api().post("/v1/drill", request.put("index", plan.whole("index")));
+    }
+
+    private static List<Object> consequences(JsonAt plan) {
+        return List.of(plan.text("node"), plan.text("resource", ""), plan.flag("fenced", false),
+                plan.list("services",
+                        fate -> List.of(fate.text("service"), fate.list("nodes", JsonAt::text),
+                                fate.has("after"),
+                                fate.has("lateOutage"))));
     }
 
     private void tell(JsonAt plan) {
