@@ -68,9 +68,14 @@ final class Reunion {
     /**
      * Announces what runs here once another node is known not to have it. Neighbours may point to that one.
      * A lost node that returns is about to stop its instance, so its clients are called over before that.
+     * That node announces nothing itself, nor does a new daemon that is still reading the log.
      */
     static void announce(NodeStep step, ClusterState before) {
         var after = step.cluster();
+        var own = after.nodes().get(step.self());
+        if (own == null || !own.isMember() || !own.life().equals(step.state.self().life())) {
+            return;
+        }
         step.holds().all().forEach((id, hold) -> {
             if (hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING
                     && others(step).anyMatch(other -> wasLost(before, other.getKey()) || (isStopped(after, id,

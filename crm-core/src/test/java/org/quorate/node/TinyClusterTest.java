@@ -70,6 +70,23 @@ class TinyClusterTest {
     }
 
     @Test
+    void aRestartedDaemonCallsNoClientToAnInstanceThatWasReplaced() {
+        cluster.ask(new Command.TurnOnGraces(cluster.wall()));
+        cluster.configure(new PutResource(Story.primitive("gate", "exclusivity", "at-least-one")));
+        cluster.pass(Duration.ofSeconds(1));
+        var away = cluster.node(cluster.where("gate"));
+        away.killDaemon();
+        cluster.pass(Duration.ofSeconds(3));
+        away.said.clear();
+        assertThat(away.active()).contains(r("gate"));
+
+        away.startDaemon();
+        cluster.until("its instance has stopped", () -> !away.active().contains(r("gate")));
+
+        assertThat(away.said).doesNotContain("announces gate");
+    }
+
+    @Test
     void anIdleClusterWritesNothing() {
         var before = cluster.log.size();
 

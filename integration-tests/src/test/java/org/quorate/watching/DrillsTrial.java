@@ -102,11 +102,6 @@ class DrillsTrial {
         test.awaitView("all is at home", ClusterUnderTest.RECOVERY, view -> view.isSettled()
                 && view.places().entrySet().containsAll(entrance.homes().entrySet()));
         var node = test.active(entrance.address());
-        if (mishap.equals("daemon")) {
-            // An at-least-one address stays up there, and a repeat would draw the client back to it.
-            test.await("the last announcement is over", ClusterUnderTest.RECOVERY,
-                    () -> node.exec("pgrep", "-x", "announce-addres").exit() == 1);
-        }
         var output = cluster.remotely(token, test.another(node), "drill", mishap,
                 mishap.equals("service") ? entrance.server() : node.name(), "--check", entrance.url(),
                 "--yes",
