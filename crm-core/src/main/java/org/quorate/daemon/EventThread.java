@@ -3,21 +3,25 @@ package org.quorate.daemon;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.ThreadPriority;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A thread that handles waiting events in batches and has one timer. An error in it ends the process. */
+/**
+ * A thread that handles waiting events in batches and has one timer. An error in it ends the process.
+ *
+ * <p>It uses no lock. A caller that wakes a real-time thread loses its processor at once, and the heartbeats
+ * would have to wait until it has got one again.
+ */
 final class EventThread<E> implements AutoCloseable {
-
-    private static final Logger LOG = LoggerFactory.getLogger(EventThread.class);
 
     /** The queue limit. A longer queue means that the thread is stuck, and the daemon exits. */
     private static final int LONGEST_QUEUE = 100_000;
@@ -25,19 +29,22 @@ final class EventThread<E> implements AutoCloseable {
     /** The most events handled in one batch. */
     private static final int MOST_AT_ONCE = 1_000;
 
+    /** How long events that can wait are left to gather. */
+    private static final Duration GATHERING = Duration.ofMillis(100);
     private static final long NEVER = Long.MAX_VALUE;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
-    private final LinkedBlockingQueue<Waiting<E>> queue = new LinkedBlockingQueue<>(LONGEST_QUEUE);
+    private final Queue<Waiting<E>> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger queued = new AtomicInteger();
     private final BootClock clock;
     private final Work<E> work;
     private final Thread thread;
     private final RecentWorst delay;
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private long wake = NEVER;
-    /** Whether the thread has asked to rest, and nothing was queued since. Guarded by this object. */
-    private boolean isResting;
-    private @Nullable E deferred;
+    /** Whether the thread has asked to rest, and nothing was queued since. */
+    private volatile boolean isResting;
+    private @Nullable Waiting<E> deferred;
 
     /**
      * The thread's callbacks. None may block.
@@ -45,10 +52,17 @@ final class EventThread<E> implements AutoCloseable {
      * @param priority raises the calling thread's priority and returns what it got
      * @param events handles a batch, in order
      * @param woken runs at the time given to {@link #wakeAt}
+     * @param canWait whether an event may wait for more; any other event and the timer end that wait
      */
-    record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken) {}
+    record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken,
+            Predicate<E> canWait) {
 
-    private record Waiting<E>(E event, long since) {}
+        Work(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken) {
+            this(priority, events, woken, _ -> false);
+        }
+    }
+
+    private record Waiting<E>(E event, long since, boolean isDeferred) {}
 
     EventThread(String name, BootClock clock, Work<E> work) {
         this.clock = clock;
@@ -62,37 +76,38 @@ final class EventThread<E> implements AutoCloseable {
     }
 
     /** Queues an event. Thread-safe. */
-    synchronized void offer(E event) {
+    void offer(E event) {
         isResting = false;
-        if (deferred != null) {
-            enqueue(deferred);
-            deferred = null;
-        }
-        enqueue(event);
+        enqueue(new Waiting<>(event, clock.nanos(), false));
+        LockSupport.unpark(thread);
     }
 
     /**
      * Queues an event that does not wake a {@linkplain #rest resting} thread. It then replaces the last such
-     * event, and is handled just before the next other one. Thread-safe.
+     * event, and is handled just before the next other one. For one calling thread only.
      */
-    synchronized void offerUnlessResting(E event) {
-        if (isResting) {
-            deferred = event;
-        } else {
-            enqueue(event);
+    void offerUnlessResting(E event) {
+        var waiting = new Waiting<>(event, clock.nanos(), isResting);
+        enqueue(waiting);
+        if (!isResting) {
+            LockSupport.unpark(thread);
+        } else if (deferred != null && queue.remove(deferred)) {
+            queued.decrementAndGet();
         }
+        deferred = waiting;
     }
 
     /** Begins a rest, unless an event waits. For this thread only, with no timer set. */
-    synchronized void rest() {
+    void rest() {
         isResting = queue.isEmpty();
     }
 
-    private void enqueue(E event) {
-        if (!queue.offer(new Waiting<>(event, clock.nanos()))) {
+    private void enqueue(Waiting<E> waiting) {
+        if (queued.incrementAndGet() > LONGEST_QUEUE) {
             Crash.end(thread, new IllegalStateException(
                     thread.getName() + " is stuck: " + LONGEST_QUEUE + " events are queued"));
         }
+        queue.add(waiting);
     }
 
     /** Sets or replaces the timer. For this thread only. */
@@ -117,35 +132,44 @@ final class EventThread<E> implements AutoCloseable {
 
     private void run() {
         urgency = work.priority().get();
-        try {
-            while (!Thread.currentThread().isInterrupted()) {
-                var first = queue.poll(waitNanos(), TimeUnit.NANOSECONDS);
-                if (wake <= clock.nanos()) {
-                    wake = NEVER;
-                    work.woken().run();
-                }
-                if (first != null) {
-                    takeFrom(first);
-                }
+        while (!thread.isInterrupted()) {
+            await(wake);
+            if (wake <= clock.nanos()) {
+                wake = NEVER;
+                work.woken().run();
             }
-        } catch (InterruptedException e) {
-            LOG.debug("{} ends", thread.getName());
+            var events = batch();
+            if (!events.isEmpty() && !thread.isInterrupted()) {
+                work.events().accept(events);
+            }
         }
     }
 
-    private void takeFrom(Waiting<E> first) {
-        var waiting = new ArrayList<Waiting<E>>();
-        waiting.add(first);
-        queue.drainTo(waiting, MOST_AT_ONCE - 1);
-        long now = clock.nanos();
-        delay.add(now - first.since(), now);
-        work.events().accept(waiting.stream().map(Waiting::event).toList());
+    /** Waits for an event, until that time or an interruption. */
+    private void await(long until) {
+        while (queue.isEmpty() && !thread.isInterrupted() && clock.nanos() < until) {
+            LockSupport.parkNanos(Math.min(until - clock.nanos(), LONGEST_WAIT.toNanos()));
+        }
+        isResting = false;
     }
 
-    private long waitNanos() {
-        return wake == NEVER
-                ? LONGEST_WAIT.toNanos()
-                : Math.clamp(wake - clock.nanos(), 0, LONGEST_WAIT.toNanos());
+    private List<E> batch() {
+        var events = new ArrayList<E>();
+        long begun = clock.nanos();
+        long until = wake;
+        for (var next = queue.poll(); next != null; next = events.size() < MOST_AT_ONCE
+                ? queue.poll()
+                : null) {
+            queued.decrementAndGet();
+            events.add(next.event());
+            if (!next.isDeferred() && next.since() < begun) {
+                delay.add(begun - next.since(), begun);
+            }
+            until = Math.min(until,
+                    work.canWait().test(next.event()) ? next.since() + GATHERING.toNanos() : begun);
+            await(until);
+        }
+        return events;
     }
 
     @Override

@@ -28,6 +28,8 @@ import org.slf4j.LoggerFactory;
 final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+    /** With this many actions under way, the executor has enough to do until the next step. */
+    private static final int BACKLOG = 48;
 
     private final ReplicatedState replicated;
     private final Effects effects;
@@ -55,7 +57,7 @@ final class Loop implements AutoCloseable {
         this.clock = clock;
         thread = new EventThread<>("quorate-loop", clock,
                 new EventThread.Work<>(() -> RealTime.askForThisThread(RealTime.Level.DECISIONS), this::take,
-                        () -> step(List.of(new NodeEvent.Woken()))));
+                        () -> step(List.of(new NodeEvent.Woken())), this::canWait));
     }
 
     void start() {
@@ -84,6 +86,13 @@ final class Loop implements AutoCloseable {
      */
     void mustEnd(String why) {
         thread.offer(new News.MustEnd(why));
+    }
+
+    /** A step looks at every resource. One step per result would cost more than the agents do. */
+    private boolean canWait(News news) {
+        return local.actions().begun().size() >= BACKLOG && news instanceof News.Heard(var event)
+                && (event instanceof NodeEvent.ActionEnded || event instanceof NodeEvent.MonitorReported
+                        || event instanceof NodeEvent.Answered);
     }
 
     private void take(List<News> news) {

@@ -205,7 +205,7 @@ final class ActionStarter {
     /** A running promote could undo a demote, or make a probe's result wrong. So both wait for it to end. */
     private static boolean isBeingPromoted(NodeStep step, ResourceId resource) {
         var begun = step.state.actions().begun();
-        return !begun.isEmpty() && step.cluster().progress().transition().actions().stream()
+        return !begun.isEmpty() && step.cluster().progress().transition().with(resource).stream()
                 .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.PROMOTE
                         && run.resource().equals(resource) && begun.contains(action.id()));
     }

@@ -1,5 +1,7 @@
 package org.quorate.node;
 
+import static org.quorate.state.Frozen.shared;
+
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -8,7 +10,6 @@ import java.util.function.Predicate;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Asked;
 import org.quorate.state.ActionId;
-import org.quorate.state.Frozen;
 
 /**
  * The actions of this incarnation.
@@ -31,13 +32,13 @@ public record LocalActions(Set<ActionId> begun, Set<ActionId> succeeded, Set<Act
             new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
     public LocalActions {
-        begun = Frozen.of(begun);
-        succeeded = Frozen.of(succeeded);
-        failed = Frozen.of(failed);
-        questions = Frozen.of(questions);
-        cleared = Frozen.of(cleared);
-        digests = Frozen.of(digests);
-        started = Frozen.of(started);
+        begun = shared(begun);
+        succeeded = shared(succeeded);
+        failed = shared(failed);
+        questions = shared(questions);
+        cleared = shared(cleared);
+        digests = shared(digests);
+        started = shared(started);
     }
 
     boolean hasSeen(ActionId id) {
@@ -45,52 +46,53 @@ public record LocalActions(Set<ActionId> begun, Set<ActionId> succeeded, Set<Act
     }
 
     LocalActions begin(ActionId id, String digest) {
-        return new LocalActions(with(begun, id), succeeded, failed, questions, withoutKey(cleared, id),
-                digest.isEmpty() ? digests : withKey(digests, id, digest), started);
+        return new LocalActions(shared(begun).plus(id), succeeded, failed, questions,
+                shared(cleared).minus(id),
+                digest.isEmpty() ? digests : shared(digests).plus(id, digest), started);
     }
 
     LocalActions end(ActionId id, boolean well) {
-        return new LocalActions(without(begun, id), well ? with(succeeded, id) : succeeded,
-                well ? failed : with(failed, id), questions, cleared, withoutKey(digests, id), started);
+        return new LocalActions(shared(begun).minus(id), well ? shared(succeeded).plus(id) : succeeded,
+                well ? failed : shared(failed).plus(id), questions, cleared, shared(digests).minus(id),
+                started);
     }
 
     LocalActions ask(ActionId id, Asked question) {
-        return new LocalActions(begun, succeeded, failed, withKey(questions, id, question),
-                withoutKey(cleared, id), digests, started);
+        return new LocalActions(begun, succeeded, failed, shared(questions).plus(id, question),
+                shared(cleared).minus(id), digests, started);
     }
 
     LocalActions clear(ActionId id) {
         var question = questions.get(id);
         return question == null
                 ? this
-                : new LocalActions(begun, succeeded, failed, withoutKey(questions, id),
-                        withKey(cleared, id, question), digests, started);
+                : new LocalActions(begun, succeeded, failed, shared(questions).minus(id),
+                        shared(cleared).plus(id, question), digests, started);
     }
 
     /** Treats the action as not begun, so that it runs again when it is ready. */
     LocalActions forget(ActionId id) {
-        return new LocalActions(without(begun, id), succeeded, failed, questions, cleared,
-                withoutKey(digests, id), started);
+        return new LocalActions(shared(begun).minus(id), succeeded, failed, questions, cleared,
+                shared(digests).minus(id), started);
     }
 
     LocalActions withdraw(ActionId id) {
-        return new LocalActions(begun, succeeded, failed, withoutKey(questions, id), withoutKey(cleared, id),
+        return new LocalActions(begun, succeeded, failed, shared(questions).minus(id),
+                shared(cleared).minus(id),
                 digests, started);
     }
 
     LocalActions startedWith(ResourceId resource, SortedMap<String, String> parameters) {
-        var changed = new TreeMap<>(started);
-        changed.put(resource, parameters);
-        return new LocalActions(begun, succeeded, failed, questions, cleared, digests, changed);
+        return new LocalActions(begun, succeeded, failed, questions, cleared, digests,
+                shared(started).plus(resource, parameters));
     }
 
     LocalActions withoutStarted(Set<ResourceId> stopped) {
         if (stopped.isEmpty()) {
             return this;
         }
-        var changed = new TreeMap<>(started);
-        changed.keySet().removeAll(stopped);
-        return new LocalActions(begun, succeeded, failed, questions, cleared, digests, changed);
+        return new LocalActions(begun, succeeded, failed, questions, cleared, digests,
+                shared(started).minusAll(stopped));
     }
 
     /** Drops the results that are in the log or no longer matter. */
@@ -106,29 +108,5 @@ public record LocalActions(Set<ActionId> begun, Set<ActionId> succeeded, Set<Act
         var fewer = new TreeSet<>(ids);
         fewer.removeIf(which.negate());
         return fewer;
-    }
-
-    private static Set<ActionId> with(Set<ActionId> ids, ActionId id) {
-        var changed = new TreeSet<>(ids);
-        changed.add(id);
-        return changed;
-    }
-
-    private static Set<ActionId> without(Set<ActionId> ids, ActionId id) {
-        var changed = new TreeSet<>(ids);
-        changed.remove(id);
-        return changed;
-    }
-
-    private static <V> SortedMap<ActionId, V> withoutKey(SortedMap<ActionId, V> map, ActionId id) {
-        var changed = new TreeMap<>(map);
-        changed.remove(id);
-        return changed;
-    }
-
-    private static <V> SortedMap<ActionId, V> withKey(SortedMap<ActionId, V> map, ActionId id, V value) {
-        var changed = new TreeMap<>(map);
-        changed.put(id, value);
-        return changed;
     }
 }

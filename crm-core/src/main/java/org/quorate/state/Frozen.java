@@ -6,7 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.pcollections.PSortedMap;
+import org.pcollections.PSortedSet;
 import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
 
 /**
  * Makes sorted maps and sets unmodifiable. One that is already unmodifiable is not copied, so states share
@@ -30,8 +32,13 @@ public final class Frozen {
      * A persistent map, for large maps that change one entry at a time. A changed copy shares all other
      * entries. {@link #of} would copy thousands of entries for each change.
      */
-    static <K, V> PSortedMap<K, V> shared(SortedMap<K, V> map) {
+    public static <K, V> PSortedMap<K, V> shared(SortedMap<K, V> map) {
         return map instanceof PSortedMap<K, V> same ? same : TreePMap.fromSortedMap(map);
+    }
+
+    /** The same for a set. */
+    public static <T extends Comparable<T>> PSortedSet<T> shared(Set<T> set) {
+        return set instanceof PSortedSet<T> same ? same : TreePSet.from(set);
     }
 
     /** The same as {@link #of} for a set. */

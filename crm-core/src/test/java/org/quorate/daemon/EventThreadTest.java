@@ -3,10 +3,13 @@ package org.quorate.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.membership.BootClock;
 import org.quorate.membership.ThreadPriority;
 
 /** The thread is started last, so the test takes its place until then. */
@@ -35,6 +38,57 @@ class EventThreadTest {
         thread.offerUnlessResting("renewal 3");
 
         expect("renewal 2", "lease ended", "renewal 3");
+    }
+
+    @Test
+    void whatCanWaitIsHandledWithTheNextEventThatCannot() {
+        var batches = new CopyOnWriteArrayList<List<String>>();
+        // Seen from the thread, the events are an hour ahead. So no wait ends by itself.
+        var test = Thread.currentThread();
+        try (var gathering = new EventThread<String>("gathering",
+                () -> Thread.currentThread().equals(test) ? Duration.ofHours(1).toNanos() : 0,
+                new EventThread.Work<>(() -> ThreadPriority.NONE, batches::add, () -> {},
+                        event -> event.equals("result") && handled.add(event)))) {
+            gathering.start();
+            gathering.offer("result");
+            await().until(() -> !handled.isEmpty());
+            gathering.offer("renewal");
+
+            await().untilAsserted(() -> assertThat(batches).containsExactly(List.of("result", "renewal")));
+        }
+    }
+
+    @Test
+    void whatCanWaitIsHandledAloneInTheEnd() {
+        try (var gathering = new EventThread<String>("gathering", System::nanoTime,
+                new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}, _ -> true))) {
+            gathering.start();
+            gathering.offer("result");
+
+            await().untilAsserted(() -> assertThat(handled).containsExactly("result"));
+        }
+    }
+
+    @Test
+    void aCallerThatHasLostItsProcessorHoldsUpNoRenewal() {
+        var stalled = new Semaphore(0);
+        BootClock clock = () -> {
+            if (Thread.currentThread().isVirtual()) {
+                stalled.acquireUninterruptibly();
+            }
+            return System.nanoTime();
+        };
+        try (var loop = new EventThread<String>("loop", clock,
+                new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}))) {
+            loop.start();
+            Thread.startVirtualThread(() -> loop.offer("result"));
+            await().until(stalled::hasQueuedThreads);
+
+            loop.offerUnlessResting("renewal");
+
+            stalled.release();
+            await().untilAsserted(() -> assertThat(handled).containsExactly("renewal", "result"));
+        }
     }
 
     @Test

@@ -70,7 +70,7 @@ final class HouseRules {
                 PURE.keySet().stream().map(HouseRules::noEffects),
                 PURE.keySet().stream().map(HouseRules::noClocks),
                 EDGES.entrySet().stream().map(entry -> edge(entry.getKey(), entry.getValue())),
-                Stream.of(jackson(), xml(), membershipAdapters(), noCycles(), isolation()))
+                Stream.of(jackson(), zlib(), xml(), membershipAdapters(), noCycles(), isolation()))
                 .flatMap(rules -> rules).toList();
     }
 
@@ -112,6 +112,13 @@ final class HouseRules {
         return noClasses().that().resideOutsideOfPackage(ROOT + "codec..").should()
                 .dependOnClassesThat(resideInAnyPackage("tools.jackson..", "com.fasterxml.."))
                 .as("only codec imports Jackson");
+    }
+
+    /** The daemon reads a {@code SavedFile} only before it has a lease. */
+    private static ArchRule zlib() {
+        return noClasses().that().haveNameNotMatching(".*\\.(OffHeapZlib|SavedFile)(\\$.*)?").should()
+                .dependOnClassesThat().haveNameMatching("java\\.util\\.zip\\.(?!CRC32).*")
+                .as("no compression holds up the garbage collector");
     }
 
     private static ArchRule xml() {

@@ -96,12 +96,12 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
 
     /** The time from the end of the lease until unfinished stop operations are killed. */
     public Duration stopping() {
-        return isolationBudget.multipliedBy(3).dividedBy(5);
+        return part(isolationBudget, 3, 5);
     }
 
     /** The time from the end of the lease until the guardian kills. The rest of the budget is for killing. */
     public Duration guarding() {
-        var tenth = isolationBudget.dividedBy(10);
+        var tenth = part(isolationBudget, 1, 10);
         var killing = tenth.compareTo(LEAST_KILLING) < 0 ? LEAST_KILLING : tenth;
         return isolationBudget.minus(killing);
     }

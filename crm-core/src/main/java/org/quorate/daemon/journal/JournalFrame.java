@@ -1,7 +1,6 @@
 package org.quorate.daemon.journal;
 
 import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,8 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32;
-import java.util.zip.DeflaterOutputStream;
-import java.util.zip.InflaterInputStream;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 
@@ -44,7 +41,7 @@ final class JournalFrame {
 
     static JournalFrame of(long number, Instant at, Content content) throws IOException {
         var payload = new ByteArrayOutputStream();
-        try (var out = new DeflaterOutputStream(payload)) {
+        try (var out = OffHeapZlib.deflating(payload)) {
             content.writeTo(out);
         }
         return framed(number, at, payload.toByteArray());
@@ -117,8 +114,7 @@ final class JournalFrame {
     InputStream payload() {
         return isMark()
                 ? InputStream.nullInputStream()
-                : new InflaterInputStream(new ByteArrayInputStream(bytes.array(),
-                        bytes.arrayOffset() + HEADER_BYTES, size() - HEADER_BYTES));
+                : OffHeapZlib.inflating(bytes().position(HEADER_BYTES));
     }
 
     /** The first lines of the payload. The rest is not inflated. */

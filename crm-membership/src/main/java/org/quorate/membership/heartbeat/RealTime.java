@@ -57,6 +57,8 @@ public final class RealTime {
     private static final int SCHED_RESET_ON_FORK = 0x40000000;
     private static final int PRIO_PROCESS = 0;
     private static final int LOWEST_NICENESS = -20;
+    /** At -20 the log's threads would get 1 % of the time, and miss Raft's election timeout. */
+    private static final int COMPUTING_NICENESS = -10;
     private static final Path THREADS = Path.of("/proc/self/task");
     /** The HotSpot thread that runs safepoints and, with the serial collector, garbage collection. */
     private static final String VIRTUAL_MACHINE = "VM Thread";
@@ -69,12 +71,12 @@ public final class RealTime {
     }
 
     /**
-     * Requests the lowest niceness for the calling thread and returns the priority granted. This is for
+     * Requests a low niceness for the calling thread and returns the priority granted. This is for
      * threads that compute for a long time. Children do not inherit it.
      */
     public static ThreadPriority favourThisThread() {
         try (var arena = Arena.ofConfined()) {
-            return favour(CALLING_THREAD, scheduler(LIBC), arena);
+            return favour(CALLING_THREAD, COMPUTING_NICENESS, scheduler(LIBC), arena);
         } catch (Throwable e) {
             throw new IllegalStateException("sched_setscheduler cannot be called", e);
         }
@@ -119,7 +121,7 @@ public final class RealTime {
                     && (int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
                 return ThreadPriority.REAL_TIME;
             }
-            return favour(thread, call, arena);
+            return favour(thread, LOWEST_NICENESS, call, arena);
         } catch (Throwable e) {
             throw new IllegalStateException("sched_setscheduler cannot be called", e);
         }
@@ -138,8 +140,9 @@ public final class RealTime {
                         0, number);
     }
 
-    private static ThreadPriority favour(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
-        return makeOrdinary(thread, scheduler, arena) && nice(thread)
+    private static ThreadPriority favour(int thread, int niceness, MethodHandle scheduler, Arena arena)
+            throws Throwable {
+        return makeOrdinary(thread, scheduler, arena) && nice(thread, niceness)
                 ? ThreadPriority.FAVOURED
                 : ThreadPriority.NONE;
     }
@@ -149,10 +152,10 @@ public final class RealTime {
         return (int) scheduler.invokeExact(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, none) == 0;
     }
 
-    private static boolean nice(int thread) throws Throwable {
+    private static boolean nice(int thread, int niceness) throws Throwable {
         var call = find(LIBC, "setpriority", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
                 ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-        return (int) call.invokeExact(PRIO_PROCESS, thread, LOWEST_NICENESS) == 0;
+        return (int) call.invokeExact(PRIO_PROCESS, thread, niceness) == 0;
     }
 
     @SuppressWarnings("restricted") // native access is enabled on the command line

@@ -43,6 +43,7 @@ public final class RatisAgreedLog implements LogControl {
     private final RaftGroupId group;
     private final RaftServer server;
     private final RaftServer.Division division;
+    private final LogEndReader end;
     private final RaftClient client;
     private final RatisStateMachine machine;
     private final Submitter submitter;
@@ -62,6 +63,7 @@ public final class RatisAgreedLog implements LogControl {
         this.started = started;
         this.group = RaftGroupId.valueOf(marker.cluster());
         this.division = server.getDivision(group);
+        this.end = new LogEndReader(division.getRaftLog());
         this.peers = new RaftPeers(marker, server, division, client.getId(), adminCalls::getAndIncrement);
         this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(),
                 adminCalls::getAndIncrement);
@@ -216,8 +218,7 @@ public final class RatisAgreedLog implements LogControl {
     @Override
     public LogEnd logEnd() {
         try {
-            var last = division.getRaftLog().getLastEntryTermIndex();
-            return last == null ? LogEnd.EMPTY : new LogEnd(last.getTerm(), last.getIndex());
+            return end.read();
         } catch (IllegalStateException e) {
             machine.reportClosed(division.getInfo().getCurrentRole());
             return LogEnd.EMPTY;
