@@ -74,7 +74,7 @@ public record DrillCommand(Session session) {
         }
     }
 
-    /** Agents write attributes while the operator reads. That matters only if it changes what would happen. */
+    /** Agents write attributes while the operator reads. That matters only if it changes the plan. */
     private void begin(Json.Fields request, JsonAt confirmed) {
         var plan = session.api().ask("/v1/drill", request);
         if (!consequences(plan).equals(consequences(confirmed))) {
