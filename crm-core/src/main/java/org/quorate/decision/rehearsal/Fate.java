@@ -27,7 +27,7 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
     /**
      * The end of an interruption, counted from the event.
      *
-     * @param taken when the first of its operations begins where it then serves
+     * @param taken when its first operation ends where it then serves, which is when an address is announced
      * @param fenced when the fencing that comes first begins; empty if there is none
      * @param lacksFencing whether that device has never been timed, so that its time must be added
      */
@@ -98,7 +98,7 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
             var fencings = timeline.stream()
                     .filter(timed -> timed.work() instanceof Work.Fence && timed.ends().compareTo(first) <= 0)
                     .toList();
-            return new Back(end.ends(), rising.getFirst().begins(),
+            return new Back(end.ends(), rising.getFirst().ends(),
                     fencings.stream().map(Timed::begins).findFirst(),
                     fencings.stream().anyMatch(timed -> !timed.isKnown()));
         });

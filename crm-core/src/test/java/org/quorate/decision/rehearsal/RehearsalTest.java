@@ -202,14 +202,18 @@ class RehearsalTest {
 
     @Test
     void anAtLeastOneServiceServesOnWhileItsNodeIsSilent() {
-        var survival = survivalOf("primitive web ocf:quorate:Dummy meta exclusivity=at-least-one\n"
-                + "location home web 10: n1");
+        var state = survivalOf("primitive web ocf:quorate:Dummy meta exclusivity=at-least-one\n"
+                + "location home web 10: n1").state();
+        var survival = new Survival(started(state, "n1", NOON.plusSeconds(60), Duration.ofSeconds(1)), NOON,
+                voters(3),
+                _ -> Optional.empty());
 
         var forecast = DrillForecast.ofNode(survival, Mishap.SILENCE, n("n1"));
 
-        var back = forecast.fates().getFirst().back().orElseThrow();
-        assertThat(back.taken()).isGreaterThanOrEqualTo(Duration.ofMillis(500));
-        assertThat(forecast.outages()).containsEntry(r("web"), back.after().minus(back.taken()));
+        var web = forecast.fates().stream().filter(fate -> fate.service().equals(r("web"))).findFirst();
+        assertThat(web.flatMap(Fate::back).orElseThrow().after())
+                .isGreaterThanOrEqualTo(Duration.ofMillis(1500));
+        assertThat(forecast.outages()).containsEntry(r("web"), Duration.ZERO);
     }
 
     @Test
