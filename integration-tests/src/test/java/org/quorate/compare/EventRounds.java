@@ -25,7 +25,8 @@ final class EventRounds {
     /** Mending the other product's cluster takes the processors for longer than these outages last. */
     private static EventLane outagesOfNginx() {
         return new EventLane(NGINX, List.of(OutageEvents.powerLossOfNginx(), OutageEvents.serverKilled(3),
-                OutageEvents.plannedMove(3)), true);
+                OutageEvents.plannedMove(3), StartEvents.coldStart(), OutageEvents.powerLossOfTheDc(),
+                StartEvents.manyResources()), true);
     }
 
     /** A node has 2 s of its grace left to come back in, so other lanes must not take its processors. */

@@ -152,6 +152,13 @@ final class EventScene implements AutoCloseable {
         return true;
     }
 
+    /** Waits for a fact, and notes how long after {@code began} it held. */
+    void milestone(long began, String name, Fact fact) throws IOException {
+        note(name, within(START_LIMIT, fact)
+                ? EventOutcome.seconds(Duration.ofNanos(System.nanoTime() - began))
+                : "no time");
+    }
+
     boolean hasAnswerSince(long nanos) {
         return poller.firstGoodSince(nanos).isPresent();
     }

@@ -22,7 +22,7 @@ class EventsTrial {
     private static final String ALONE = "(?i)\\bquorate\\b";
 
     @Test
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
     void meetsEveryGoal() throws IOException, InterruptedException, ExecutionException {
         var asked = System.getenv().getOrDefault("QUORATE_COMPARE", "");
         var words = asked.replaceAll(ALONE, "");

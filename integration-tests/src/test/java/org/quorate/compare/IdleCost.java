@@ -23,6 +23,8 @@ final class IdleCost {
     private static final Duration WARM_UP = Duration.ofSeconds(20);
     private static final Duration LENGTH = Duration.ofSeconds(30);
 
+    record OfNode(double percent, double mebibytes) {}
+
     private IdleCost() {}
 
     static ComparedEvent event() {
@@ -33,21 +35,32 @@ final class IdleCost {
         scene.sendClientAway();
         var nodes = new ArrayList<>(scene.others());
         nodes.add(scene.serving());
+        var costs = of(nodes);
+        scene.note(MEMORY, memory(costs));
+        scene.note(PROCESSOR, processor(costs.subList(0, costs.size() - 1)));
+        scene.note("with the monitors", processor(List.of(costs.getLast())));
+        scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
+    }
+
+    static List<OfNode> of(List<LabNode> nodes) throws IOException {
         EventScene.sleep(WARM_UP);
         var before = processorMicros(nodes);
         EventScene.sleep(LENGTH);
         var after = processorMicros(nodes);
-        var percents = new ArrayList<Double>();
-        var mebibytes = new ArrayList<Double>();
+        var costs = new ArrayList<OfNode>();
         for (var index = 0; index < nodes.size(); index++) {
-            percents.add(100.0 * (after.get(index) - before.get(index)) / (LENGTH.toNanos() / 1000.0));
-            mebibytes.add(memoryKib(nodes.get(index)) / 1024.0);
+            costs.add(new OfNode(100.0 * (after.get(index) - before.get(index)) / (LENGTH.toNanos() / 1000.0),
+                    memoryKib(nodes.get(index)) / 1024.0));
         }
-        var serving = percents.removeLast();
-        scene.note(MEMORY, range("%.0f", mebibytes) + " MiB");
-        scene.note(PROCESSOR, range("%.1f", percents) + " %");
-        scene.note("with the monitors", String.format(Locale.ROOT, "%.1f %%", serving));
-        scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
+        return costs;
+    }
+
+    static String memory(List<OfNode> costs) {
+        return range("%.0f", costs.stream().map(OfNode::mebibytes).toList()) + " MiB";
+    }
+
+    static String processor(List<OfNode> costs) {
+        return range("%.1f", costs.stream().map(OfNode::percent).toList()) + " %";
     }
 
     /** The median, timed on the node, so that entering it does not count. */

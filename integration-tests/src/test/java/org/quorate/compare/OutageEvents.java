@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.crmsh.lab.LabNode;
 
 /** Failures and moves that cost an outage. The question is how long it is. */
@@ -23,23 +24,38 @@ final class OutageEvents {
         });
     }
 
-    static ComparedEvent powerLossOfTheDatabase() {
-        return new ComparedEvent(POWER_LOSS, 3, EventGoal.shorterBy(1), scene -> {
-            var began = System.nanoTime();
+    /** Each node gets a resource, because Quorate's DC would otherwise hand over to a node without one. */
+    static ComparedEvent powerLossOfTheDc() {
+        return new ComparedEvent(POWER_LOSS + " of a serving DC", 5, EventGoal.shorterBy(10), scene -> {
+            var cluster = scene.cluster();
+            cluster.load(scene.lab().nodes().stream().map(node -> """
+                    primitive on-NODE ocf:heartbeat:Dummy
+                    location only-NODE on-NODE rule -inf: #uname ne NODE
+                    """.replace("NODE", node.name())).collect(Collectors.joining()));
+            cluster.awaitSettled();
+            var dc = cluster.stack().dc(scene.serving()).orElseThrow(() -> new IOException("no DC"));
+            cluster.load("location with-dc service inf: " + dc + "\n");
+            cluster.awaitSettled();
+            scene.crm("configure", "delete", "with-dc");
+            scene.beginAgain();
+            if (!cluster.stack().dc(scene.serving()).orElse("").equals(scene.serving().name())) {
+                scene.harm("the serving node was not the DC");
+            }
             scene.serving().kill9();
-            milestone(scene, began, "fenced at", () -> !scene.cluster().power().shots().isEmpty());
-            milestone(scene, began, "mounted at", () -> hasMounted(scene.others()));
-            milestone(scene, began, "recovered at", () -> scene.others().stream()
-                    .anyMatch(node -> Files.exists(node.seenFromHere(scene.service().pidFile()))));
             awaitTakeover(scene);
         });
     }
 
-    private static void milestone(EventScene scene, long began, String name, EventScene.Fact fact)
-            throws IOException {
-        var isReached = EventScene.within(LIMIT, fact);
-        scene.note(name,
-                isReached ? EventOutcome.seconds(Duration.ofNanos(System.nanoTime() - began)) : "no time");
+    static ComparedEvent powerLossOfTheDatabase() {
+        return new ComparedEvent(POWER_LOSS, 3, EventGoal.shorterBy(1), scene -> {
+            var began = System.nanoTime();
+            scene.serving().kill9();
+            scene.milestone(began, "fenced at", () -> !scene.cluster().power().shots().isEmpty());
+            scene.milestone(began, "mounted at", () -> hasMounted(scene.others()));
+            scene.milestone(began, "recovered at", () -> scene.others().stream()
+                    .anyMatch(node -> Files.exists(node.seenFromHere(scene.service().pidFile()))));
+            awaitTakeover(scene);
+        });
     }
 
     private static boolean hasMounted(List<LabNode> nodes) throws IOException {

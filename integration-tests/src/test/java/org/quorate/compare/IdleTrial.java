@@ -1,0 +1,57 @@
+package org.quorate.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.demo.LabCluster;
+import org.quorate.crmsh.lab.Lab;
+import org.quorate.faults.ProgressPrinter;
+
+/** {@code ./verify --idle}: prints what three idle nodes cost, beside three of an earlier version. */
+class IdleTrial {
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void bothVersionsIdleSideBySide() throws IOException {
+        var home = Path.of(Objects.requireNonNull(System.getenv("QUORATE_EARLIER"), "run ./verify --idle"));
+        try (var earlier = Lab.open(ComparedCluster.NODES); var present = Lab.open(ComparedCluster.NODES)) {
+            var clusters = List.of(start(earlier, home), start(present, ClusterUnderTest.HOME));
+
+            var costs = IdleCost
+                    .of(Stream.concat(earlier.nodes().stream(), present.nodes().stream()).toList());
+
+            assertThat(clusters.getFirst().crm(earlier.nodes().getFirst(), "status").exit()).isZero();
+            assertThat(clusters.getLast().crm(present.nodes().getFirst(), "status").exit()).isZero();
+            say("earlier", costs.subList(0, earlier.nodes().size()));
+            say("present", costs.subList(earlier.nodes().size(), costs.size()));
+        }
+    }
+
+    private static LabCluster start(Lab lab, Path home) throws IOException {
+        var cluster = LabCluster.setUp(lab,
+                new LabCluster.Plan("idle", home, List.of(), LabCluster.Security.TLS));
+        for (var node : lab.nodes()) {
+            cluster.startDaemon(node);
+        }
+        for (var node : lab.nodes()) {
+            await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1))
+                    .until(() -> cluster.logTail(node, 100).contains("joined node="));
+        }
+        return cluster;
+    }
+
+    private static void say(String version, List<IdleCost.OfNode> costs) {
+        ProgressPrinter
+                .say(version + ": " + IdleCost.processor(costs) + " of a core, " + IdleCost.memory(costs));
+    }
+}

@@ -1,0 +1,66 @@
+package org.quorate.compare;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** How long it takes until a cold cluster serves, and until many new resources run. */
+final class StartEvents {
+
+    private static final int MANY = 1000;
+    private static final Path STATES = Path.of("/run/many");
+    private static final Duration LIMIT = Duration.ofMinutes(15);
+
+    private StartEvents() {}
+
+    /** The silence includes the time that the lab needs to power the nodes on. */
+    static ComparedEvent coldStart() {
+        return new ComparedEvent("all nodes start cold", 3, EventGoal.shorterBy(1), scene -> {
+            for (var node : scene.lab().nodes()) {
+                node.kill9();
+            }
+            for (var node : scene.lab().nodes()) {
+                node.revive();
+            }
+            var began = System.nanoTime();
+            scene.cluster().startWhatIsDown();
+            scene.milestone(began, "served at", () -> scene.hasAnswerSince(began));
+        });
+    }
+
+    /** The resources stay, so this must be the last event of its lane. */
+    static ComparedEvent manyResources() {
+        return new ComparedEvent(MANY + " more resources are loaded", EventGoal.UNTOUCHED, scene -> {
+            scene.sendClientAway();
+            for (var node : scene.lab().nodes()) {
+                Files.createDirectories(node.seenFromHere(STATES));
+            }
+            var began = System.nanoTime();
+            NodeScript.runBundled(scene.serving(), "many-agents.sh", Integer.toString(MANY));
+            scene.note("the agents alone take", since(began));
+            began = System.nanoTime();
+            scene.cluster().load(IntStream.range(0, MANY).mapToObj(number -> "primitive p" + number
+                    + " ocf:heartbeat:Dummy params state=" + STATES + "/" + number
+                    + " op monitor interval=30min timeout=20s\n").collect(Collectors.joining()));
+            scene.cluster().await("all run", LIMIT, () -> running(scene) == MANY);
+            scene.note("all run at", since(began));
+        });
+    }
+
+    private static String since(long began) {
+        return EventOutcome.seconds(Duration.ofNanos(System.nanoTime() - began));
+    }
+
+    private static long running(EventScene scene) throws IOException {
+        long count = 0;
+        for (var node : scene.lab().nodes()) {
+            try (var states = Files.list(node.seenFromHere(STATES))) {
+                count += states.count();
+            }
+        }
+        return count;
+    }
+}
