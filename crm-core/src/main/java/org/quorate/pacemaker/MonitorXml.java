@@ -109,7 +109,7 @@ record MonitorXml(Report report, MonitorView display, List<Fencing> fencings) {
                     Long.toString(report.count(Report::isDisabled)), "blocked",
                     Long.toString(report.count(primitive -> primitive.is(Flag.BLOCKED)))));
         }
-        if (display.has(Section.OPTIONS) || display.has(Section.MAINT_MODE)) {
+        if (display.has(Section.OPTIONS)) {
             parts.add(Element.of("cluster_options", "stonith-enabled", is(options.isFencingEnabled()),
                     "symmetric-cluster", is(options.isSymmetric()), "no-quorum-policy",
                     options.value("no-quorum-policy"), "maintenance-mode", is(options.isMaintenance()),

@@ -156,6 +156,16 @@ class CrmMonTest {
                 + "/usr/share/pacemaker/api/api-result.rng " + xml)).contains("validates");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"--exclude options", "--exclude summary", "--exclude maint-mode",
+            "--include none,summary", "--include none,options", "--include none,maint-mode"})
+    void itsXmlHasTheOptionsWhenPacemakersHas(String sections) throws IOException, InterruptedException {
+        var options = "--output-as xml " + sections;
+
+        assertThat(ours(options).out().contains("<cluster_options"))
+                .isEqualTo(run("/usr/sbin/crm_mon " + options).contains("<cluster_options"));
+    }
+
     @Test
     void itsXmlHasPacemakersElements() throws IOException, InterruptedException {
         var real = run("/usr/sbin/crm_mon -1 -X").replaceAll(" feature_set=\"[^\"]*\"", "");
