@@ -207,7 +207,7 @@ final class ActionStarter {
         var begun = step.state.actions().begun();
         return !begun.isEmpty() && step.cluster().progress().transition().with(resource).stream()
                 .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.PROMOTE
-                        && run.resource().equals(resource) && begun.contains(action.id()));
+                        && begun.contains(action.id()));
     }
 
     /** Whether the transition still has the migrate_from, and its incarnation is still a member. */

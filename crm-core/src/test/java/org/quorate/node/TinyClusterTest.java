@@ -49,12 +49,17 @@ class TinyClusterTest {
         cluster.until("the group elsewhere", () -> !owner().isEmpty() && !owner().equals(from));
     }
 
-    @Test
-    void clientsAreCalledOverAsSoonAsANodeReturnsWithASecondInstance() {
+    /** Starts an at-least-one resource, and returns its node. */
+    private TinyNode startGate() {
         cluster.ask(new Command.TurnOnGraces(cluster.wall()));
         cluster.configure(new PutResource(Story.primitive("gate", "exclusivity", "at-least-one")));
         cluster.pass(Duration.ofSeconds(1));
-        var away = cluster.node(cluster.where("gate"));
+        return cluster.node(cluster.where("gate"));
+    }
+
+    @Test
+    void clientsAreCalledOverAsSoonAsANodeReturnsWithASecondInstance() {
+        var away = startGate();
         var others = Stream.of("n1", "n2", "n3").map(cluster::node).filter(node -> node != away).toList();
         away.cut();
         cluster.until("a second instance",
@@ -71,10 +76,7 @@ class TinyClusterTest {
 
     @Test
     void aRestartedDaemonCallsNoClientToAnInstanceThatWasReplaced() {
-        cluster.ask(new Command.TurnOnGraces(cluster.wall()));
-        cluster.configure(new PutResource(Story.primitive("gate", "exclusivity", "at-least-one")));
-        cluster.pass(Duration.ofSeconds(1));
-        var away = cluster.node(cluster.where("gate"));
+        var away = startGate();
         away.killDaemon();
         cluster.pass(Duration.ofSeconds(3));
         away.said.clear();

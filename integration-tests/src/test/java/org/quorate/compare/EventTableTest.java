@@ -62,7 +62,7 @@ class EventTableTest {
     void wordsSelectWholeWordsOfTitles() {
         assertThat(lanes.stream().map(lane -> lane.only("database blackout 3, nginx power"))
                 .flatMap(lane -> lane.events().stream().map(lane::title)))
-                .containsExactly("nginx: power loss",
+                .containsExactly(POWER_LOSS,
                         "nginx: power loss of a serving DC", "database on a pair: blackout of 3 s",
                         "database: blackout of 3 s");
     }
