@@ -27,8 +27,6 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
 
     /** How long a killed daemon is away: a pause of 2 s, as under systemd, and its start. */
     private static final Duration DAEMON_AWAY = Duration.ofSeconds(4);
-    /** From the exit of a watched process to its stop, besides the monitor: two commits and a decision. */
-    private static final Duration REACTION = Duration.ofMillis(45);
     /** A silence lasts this much longer than the takeover should take. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -40,7 +38,8 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
                 .map(last -> last.getValue().took()).findFirst();
         return MonitorFailure.of(state, resource, node, "drill", survival.now())
                 .map(failure -> of(
-                        survival.afterCommand(failure, REACTION.plus(monitor.orElse(Duration.ZERO)), node),
+                        survival.afterCommand(failure, Timeline.REACTION.plus(monitor.orElse(Duration.ZERO)),
+                                node),
                         _ -> Duration.ZERO));
     }
 

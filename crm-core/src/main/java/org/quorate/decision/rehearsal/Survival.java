@@ -130,7 +130,7 @@ public final class Survival {
         }
         suppositions.play(changes);
         var timeline = new Timeline(state, recorded).of(rehearsal,
-                Owners.timings(state.configuration()).failureDetection(),
+                Owners.timings(state.configuration()).failureDetection().plus(Timeline.REACTION),
                 work -> takeoverWait(work, damage.lost()));
         return Fate.of(state, rehearsal, timeline,
                 service -> !suppositions.lacksQuorum()

@@ -19,7 +19,10 @@ import org.quorate.state.Work.Task;
 /** Times the actions of a rehearsal by how long each took when it last ran. */
 final class Timeline {
 
-    /** What it takes to pass an action's turn on: a result in the log, and a new process. */
+    /** From a failure that is noticed to the first action: two commits and a decision. */
+    static final Duration REACTION = Duration.ofMillis(45);
+
+    /** A result reaches another node through the log. Its own node goes on at once. */
     private static final Duration STEP = Duration.ofMillis(10);
 
     private final ClusterState before;
@@ -53,23 +56,32 @@ final class Timeline {
 
     private Duration time(List<Action> transition, Duration start, Function<Work, Duration> earliest) {
         var ends = new HashMap<ActionId, Duration>();
+        var works = new HashMap<ActionId, Work>();
+        transition.forEach(action -> works.put(action.id(), action.work()));
         for (var action : transition) {
             var work = action.work();
-            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
+            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start)
+                    .plus(handOver(works.getOrDefault(id, work), work)))
                     .reduce(later(start, earliest.apply(work)), Timeline::later);
             var end = begins;
             if (work instanceof Run run && run.task() == Task.NOTIFY) {
-                end = begins.plus(lastTime(work).orElse(Duration.ZERO)).plus(STEP);
+                end = begins.plus(lastTime(work).orElse(Duration.ZERO));
             } else if (work instanceof Work.Fence
                     || (work instanceof Run run && run.task() != Task.MONITOR)) {
                 var took = lastTime(work);
                 end = begins.plus(took.orElse(Duration.ZERO));
                 timed.add(new Timed(work, begins, end, took.isPresent()));
-                end = end.plus(STEP);
             }
             ends.put(action.id(), end);
         }
         return ends.values().stream().reduce(start, Timeline::later);
+    }
+
+    private static Duration handOver(Work first, Work then) {
+        return first instanceof Work.Fence
+                || (first instanceof Run one && then instanceof Run next && !one.node().equals(next.node()))
+                        ? STEP
+                        : Duration.ZERO;
     }
 
     static Duration later(Duration one, Duration other) {

@@ -248,6 +248,17 @@ class RehearsalTest {
     }
 
     @Test
+    void stepsWithinOneNodeCostOnlyTheirAgentsTime() {
+        var survival = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
+                + "primitive more ocf:quorate:Dummy\ngroup both web more\nlocation here both inf: n2");
+        var instant = new Survival(survival.state(), NOON, voters(3), _ -> Optional.empty());
+
+        var outages = DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages();
+
+        assertThat(outages).containsEntry(r("both"), Timeline.REACTION);
+    }
+
+    @Test
     void aRestartWaitsForItsNotifications() {
         var outages = Stream.of(false, true)
                 .map(notifies -> survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
