@@ -27,6 +27,9 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
 
     /** How long a killed daemon is away: a pause of 2 s, as under systemd, and its start. */
     private static final Duration DAEMON_AWAY = Duration.ofSeconds(4);
+    /** A node serves at least this far into its fencing, because the fence agent must start. */
+    private static final Duration DEVICE_START = Duration.ofMillis(10);
+
     /** A silence lasts this much longer than the takeover should take. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -54,7 +57,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
             // A node that is fenced on request gets no grace, and nobody needs to notice.
             var order = new Command.SetAttributes("drill", node, new TreeMap<>(Map.of("terminate", "true")),
                     survival.now());
-            return of(survival.afterCommand(order, Duration.ZERO, node), _ -> Duration.ZERO);
+            return of(survival.afterCommand(order, Duration.ZERO, node), _ -> DEVICE_START);
         }
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.
