@@ -23,8 +23,9 @@ import org.quorate.membership.ratis.ReopeningLog;
  */
 final class Bridge implements LogListener, LogControl {
 
-    /** The interval at which connections are reopened, in case a peer was away. */
-    private static final Duration WARM_EVERY = Duration.ofSeconds(10);
+    /** Connections are opened again at doubling intervals, from a change of leader or a peer's return on. */
+    private static final Duration WARM_SOONEST = Duration.ofSeconds(2);
+    private static final Duration WARM_LATEST = Duration.ofMinutes(2);
 
     private final Timings timings;
     private final BootClock clock;
@@ -37,7 +38,8 @@ final class Bridge implements LogListener, LogControl {
     private volatile @Nullable Heartbeats memory;
     private volatile boolean closing;
     private volatile Leadership warmed = new Leadership.NoLeader();
-    private volatile long warmedAt;
+    private volatile long changedAt;
+    private volatile long warmAt;
 
     Bridge(Timings timings, BootClock clock, Epochs epochs) {
         this.epochs = epochs;
@@ -163,10 +165,13 @@ final class Bridge implements LogListener, LogControl {
             return new Leadership.NoLeader();
         }
         var now = known.get().leadership();
-        if (now instanceof Leadership.Follows
-                && (!now.equals(warmed) || clock.nanos() - warmedAt > WARM_EVERY.toNanos())) {
-            warmed = now;
-            warmedAt = clock.nanos();
+        long time = clock.nanos();
+        if (now instanceof Leadership.Follows && (!now.equals(warmed) || time >= warmAt)) {
+            if (!now.equals(warmed)) {
+                warmed = now;
+                changedAt = time;
+            }
+            warmAt = time + Math.clamp(time - changedAt, WARM_SOONEST.toNanos(), WARM_LATEST.toNanos());
             Thread.ofVirtual().start(known.get()::warm);
         }
         return now;
@@ -197,5 +202,7 @@ final class Bridge implements LogListener, LogControl {
     @Override
     public void reconnect(NodeName node) {
         open().ifPresent(known -> known.reconnect(node));
+        changedAt = clock.nanos();
+        warmAt = changedAt + WARM_SOONEST.toNanos();
     }
 }

@@ -19,9 +19,7 @@ final class LogEndReader {
     LogEndReader(RaftLog log) {
         this.log = log;
         try {
-            var field = RaftLogBase.class.getDeclaredField("lock");
-            field.setAccessible(true);
-            lock = ((ReadWriteLock) field.get(log)).readLock();
+            lock = ((ReadWriteLock) LeanStart.field(RaftLogBase.class, "lock").get(log)).readLock();
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of Ratis has no lock of the log", e);
         }

@@ -14,10 +14,11 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ratis' gRPC transport with three faults of its log appender mended. The protocol is unchanged. Ratis
+ * Ratis' gRPC transport with four faults of its log appender mended. The protocol is unchanged. Ratis
  * creates this class by its name.
  */
 public final class MendedGrpc implements RpcType {
@@ -65,8 +66,16 @@ public final class MendedGrpc implements RpcType {
 
     private static final class MendedAppender extends GrpcLogAppender {
 
+        private final AwaitForSignal signal = new KeptSignal("appender");
+
         MendedAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             super(server, state, follower);
+        }
+
+        /** After a lost signal, an entry would wait for the next heartbeat. */
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
         }
 
         /** Ratis also says yes while it has no connection, finds nothing to send, and so never waits. */

@@ -65,6 +65,8 @@ final class RaftOptions {
         properties.set("raft.server.snapshot.retention.file.num", "2");
         properties.set("raft.grpc.server.host", settings.listen().host());
         properties.set("raft.grpc.server.port", Integer.toString(settings.listen().port()));
+        // A second connection for heartbeats would have to be opened in the middle of a failover.
+        properties.set("raft.grpc.server.heartbeat.channel", "false");
         properties.set("raft.grpc.message.size.max", MESSAGE_LIMIT);
         properties.set("raft.server.log.appender.snapshot.chunk.size.max", SNAPSHOT_CHUNK);
         properties.set("raft.grpc.server.install_snapshot.request.element-limit", CHUNKS_UNDER_WAY);

@@ -113,8 +113,7 @@ public final class RatisAgreedLog implements LogControl {
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
             replies.follow(division);
             limits.follow(division);
-            startOrClose(server, machine);
-            PauseWatch.end(server);
+            LeanStart.startOrClose(server, division, machine::expectClose);
             if (marker.log() != VoterMarker.Log.FORMATTED) {
                 marker.formatted().write(settings.dataFolder());
             }
@@ -129,17 +128,6 @@ public final class RatisAgreedLog implements LogControl {
             return log;
         } catch (IOException | RuntimeException e) {
             throw StoredLog.explain(e, settings, marker);
-        }
-    }
-
-    /** Starts the server, and closes it if that fails. Otherwise its threads would keep the process alive. */
-    private static void startOrClose(RaftServer server, RatisStateMachine machine) throws IOException {
-        try {
-            server.start();
-        } catch (IOException | RuntimeException e) {
-            machine.expectClose();
-            server.close();
-            throw e;
         }
     }
 

@@ -1,0 +1,92 @@
+package org.quorate.membership.ratis;
+
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.ratis.metrics.LongCounter;
+import org.apache.ratis.metrics.MetricRegistries;
+import org.apache.ratis.metrics.MetricRegistryInfo;
+import org.apache.ratis.metrics.RatisMetricRegistry;
+import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.util.TimeDuration;
+
+/** Discards Ratis' own metrics, which nothing reads. Ratis finds this class as a service. */
+public final class NoMetrics extends MetricRegistries {
+
+    @Override
+    public RatisMetricRegistry create(MetricRegistryInfo info) {
+        return new Discarded(info);
+    }
+
+    @Override
+    public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
+        return Optional.empty();
+    }
+
+    @Override
+    public boolean remove(MetricRegistryInfo info) {
+        return false;
+    }
+
+    @Override
+    public Set<MetricRegistryInfo> getMetricRegistryInfos() {
+        return Set.of();
+    }
+
+    @Override
+    public Collection<RatisMetricRegistry> getMetricRegistries() {
+        return Set.of();
+    }
+
+    @Override
+    public void clear() {}
+
+    @Override
+    public void addReporterRegistration(Consumer<RatisMetricRegistry> start,
+            Consumer<RatisMetricRegistry> stop) {}
+
+    @Override
+    public void enableJmxReporter() {}
+
+    @Override
+    public void enableConsoleReporter(TimeDuration rate) {}
+
+    private record Discarded(MetricRegistryInfo info) implements RatisMetricRegistry, LongCounter {
+
+        @Override
+        public MetricRegistryInfo getMetricRegistryInfo() {
+            return info;
+        }
+
+        @Override
+        public Timekeeper timer(String name) {
+            return () -> () -> 0;
+        }
+
+        @Override
+        public LongCounter counter(String name) {
+            return this;
+        }
+
+        @Override
+        public boolean remove(String name) {
+            return false;
+        }
+
+        @Override
+        public <T> void gauge(String name, Supplier<Supplier<T>> gauge) {}
+
+        @Override
+        public void inc(long count) {}
+
+        @Override
+        public void dec(long count) {}
+
+        @Override
+        public long getCount() {
+            return 0;
+        }
+    }
+}
