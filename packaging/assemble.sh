@@ -58,6 +58,8 @@ tr ':' '\n' <"$class_path_file" | while IFS= read -r jar; do
         echo "$build/$name" >>"$new/lib/$program.jars"
     done
 done
+"$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$root/build-tools/src/main/java/quorate/build/PlainBytecode.java" \
+    "$(cat "$class_path_file")" "$new/lib/$build"
 
 copy_tree "$root/resource-agents/ocf/quorate" "$new/lib/ocf/resource.d/quorate"
 copy_tree "$root/resource-agents/helpers" "$new/lib/helpers"

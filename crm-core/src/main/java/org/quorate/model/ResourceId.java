@@ -1,7 +1,6 @@
 package org.quorate.model;
 
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The id of a resource or another CIB object: an XML-like name without blanks or '='. An instance of a
@@ -40,17 +39,6 @@ public record ResourceId(String value) implements Comparable<ResourceId> {
     /** For a clone instance, the id of the cloned resource. */
     public ResourceId resource() {
         return isInstance() ? new ResourceId(value.substring(0, value.indexOf(':'))) : this;
-    }
-
-    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ResourceId same && value.equals(same.value);
-    }
-
-    @Override
-    public int hashCode() {
-        return value.hashCode();
     }
 
     @Override

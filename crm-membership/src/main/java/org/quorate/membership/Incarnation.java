@@ -1,7 +1,5 @@
 package org.quorate.membership;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * One period of a node's membership. A node takes a new incarnation for every life (run) of its daemon, and
  * after it was declared lost. Larger is later; 0 means that the node has never been a member.
@@ -14,17 +12,6 @@ public record Incarnation(long value) implements Comparable<Incarnation> {
         if (value < 0) {
             throw new IllegalArgumentException("an incarnation must not be negative: " + value);
         }
-    }
-
-    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Incarnation same && value == same.value;
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(value);
     }
 
     @Override

@@ -1,7 +1,5 @@
 package org.quorate.membership;
 
-import org.jspecify.annotations.Nullable;
-
 /** The name of a node: 1 to 64 letters, digits, {@code _ . -}, beginning with a letter or digit. */
 public record NodeName(String value) implements Comparable<NodeName> {
 
@@ -30,17 +28,6 @@ public record NodeName(String value) implements Comparable<NodeName> {
     /** ASCII only. Called for every name in every datagram. */
     private static boolean isLetterOrDigit(char each) {
         return (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || (each >= '0' && each <= '9');
-    }
-
-    // Explicit, because a record's generated method is slow under the daemon's JIT compiler.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof NodeName same && value.equals(same.value);
-    }
-
-    @Override
-    public int hashCode() {
-        return value.hashCode();
     }
 
     @Override

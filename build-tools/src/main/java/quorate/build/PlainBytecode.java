@@ -1,0 +1,208 @@
+package quorate.build;
+
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_boolean;
+import static java.lang.constant.ConstantDescs.CD_int;
+
+import java.io.BufferedOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Writes out the code that javac leaves for the JVM to generate: switches over types, and the equals and
+ * hashCode of records. See docs/design/build.md. It runs as a source file, so it uses only the JDK.
+ */
+public final class PlainBytecode {
+
+    private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
+    private static final String PREFIX = "plain$";
+
+    private final ClassFile files;
+
+    PlainBytecode(ClassLoader classes) {
+        files = ClassFile.of(ClassFile.ClassHierarchyResolverOption
+                .of(ClassHierarchyResolver.ofResourceParsing(classes).cached()));
+    }
+
+    /** The arguments are a class path, and the folder that gets the rewritten jars of Quorate in it. */
+    public static void main(String[] arguments) throws IOException {
+        var jars = new ArrayList<File>();
+        var places = new ArrayList<URL>();
+        for (var jar : arguments[0].split(":", -1)) {
+            jars.add(new File(jar));
+            places.add(jars.getLast().toURI().toURL());
+        }
+        try (var classes = new URLClassLoader(places.toArray(URL[]::new))) {
+            var plain = new PlainBytecode(classes);
+            for (var jar : jars) {
+                if (jar.getName().startsWith("crm")) {
+                    plain.rewrite(jar, Path.of(arguments[1], jar.getName()));
+                }
+            }
+        }
+    }
+
+    private void rewrite(File jar, Path target) throws IOException {
+        try (var from = new ZipFile(jar);
+                var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(target)))) {
+            for (var entry : Collections.list(from.entries())) {
+                var bytes = from.getInputStream(entry).readAllBytes();
+                to.putNextEntry(new ZipEntry(entry));
+                to.write(entry.getName().endsWith(".class") ? verified(rewrite(bytes)) : bytes);
+            }
+        }
+    }
+
+    /** A fault must fail the build, and not the first failover that loads the class. */
+    private byte[] verified(byte[] bytes) {
+        var faults = files.verify(bytes);
+        if (!faults.isEmpty()) {
+            throw faults.getFirst();
+        }
+        return bytes;
+    }
+
+    /** Each such call site becomes the call of a new static method with the same signature. */
+    byte[] rewrite(byte[] bytes) {
+        var type = files.parse(bytes);
+        boolean isInterface = (type.flags().flagsMask() & ClassFile.ACC_INTERFACE) != 0;
+        var sites = new ArrayList<InvokeDynamicInstruction>();
+        CodeTransform calls = (code, element) -> {
+            if (element instanceof InvokeDynamicInstruction site && isKnown(site)) {
+                code.invokestatic(type.thisClass().asSymbol(), PREFIX + sites.size(), site.typeSymbol(),
+                        isInterface);
+                sites.add(site);
+            } else {
+                code.with(element);
+            }
+        };
+        return files.transformClass(type,
+                ClassTransform.transformingMethodBodies(PlainBytecode::hasSite, calls)
+                        .andThen(ClassTransform.endHandler(builder -> {
+                            for (int number = 0; number < sites.size(); number++) {
+                                var site = sites.get(number);
+                                builder.withMethodBody(PREFIX + number, site.typeSymbol(),
+                                        ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC
+                                                | ClassFile.ACC_SYNTHETIC,
+                                        code -> write(code, site));
+                            }
+                        })));
+    }
+
+    private static boolean hasSite(MethodModel method) {
+        return method.code().stream().flatMap(CodeModel::elementStream)
+                .anyMatch(element -> element instanceof InvokeDynamicInstruction site && isKnown(site));
+    }
+
+    /** Switches with constants, and records with floating-point numbers, are left to the JVM. */
+    private static boolean isKnown(InvokeDynamicInstruction site) {
+        return switch (site.bootstrapMethod().owner().displayName() + "." + site.name().stringValue()) {
+            case "SwitchBootstraps.typeSwitch" -> !site.typeSymbol().parameterType(0).isPrimitive()
+                    && site.bootstrapArgs().stream()
+                            .allMatch(label -> label instanceof ClassDesc type && !type.isPrimitive());
+            case "ObjectMethods.equals", "ObjectMethods.hashCode" ->
+                components(site).stream().map(PlainBytecode::kind)
+                        .noneMatch(kind -> kind == TypeKind.FLOAT || kind == TypeKind.DOUBLE);
+            default -> false;
+        };
+    }
+
+    private static void write(CodeBuilder code, InvokeDynamicInstruction site) {
+        switch (site.name().stringValue()) {
+            case "equals" -> writeEquals(code, site.typeSymbol().parameterType(0), components(site));
+            case "hashCode" -> writeHashCode(code, components(site));
+            default -> writeSwitch(code, site.bootstrapArgs().stream().map(ClassDesc.class::cast).toList());
+        }
+    }
+
+    /** (value, first) gives the number of the first matching label from that one on, or -1 for null. */
+    private static void writeSwitch(CodeBuilder code, List<ClassDesc> labels) {
+        var present = code.newLabel();
+        code.aload(0).ifnonnull(present).iconst_m1().ireturn().labelBinding(present);
+        for (int number = 0; number < labels.size(); number++) {
+            var next = code.newLabel();
+            code.iload(1).loadConstant(number).if_icmpgt(next);
+            code.aload(0).instanceOf(labels.get(number)).ifeq(next);
+            code.loadConstant(number).ireturn().labelBinding(next);
+        }
+        code.loadConstant(labels.size()).ireturn();
+    }
+
+    private static void writeEquals(CodeBuilder code, ClassDesc record,
+            List<DirectMethodHandleDesc> components) {
+        var same = code.newLabel();
+        var differs = code.newLabel();
+        code.aload(0).aload(1).if_acmpeq(same);
+        code.aload(1).instanceOf(record).ifeq(differs);
+        code.aload(1).checkcast(record).astore(2);
+        for (var component : components) {
+            read(code, 0, component);
+            read(code, 2, component);
+            switch (kind(component)) {
+                case REFERENCE ->
+                    code.invokestatic(OBJECTS, "equals", MethodTypeDesc.of(CD_boolean, CD_Object, CD_Object))
+                            .ifeq(differs);
+                case LONG -> code.lcmp().ifne(differs);
+                default -> code.if_icmpne(differs);
+            }
+        }
+        code.labelBinding(same).iconst_1().ireturn();
+        code.labelBinding(differs).iconst_0().ireturn();
+    }
+
+    /** The JDK's own formula, so that hash tables keep the order that they have in tests. */
+    private static void writeHashCode(CodeBuilder code, List<DirectMethodHandleDesc> components) {
+        code.iconst_0();
+        for (var component : components) {
+            code.loadConstant(31).imul();
+            read(code, 0, component);
+            var hasher = switch (kind(component)) {
+                case REFERENCE -> OBJECTS;
+                case LONG -> ClassDesc.of("java.lang.Long");
+                case BOOLEAN -> ClassDesc.of("java.lang.Boolean");
+                default -> ClassDesc.of("java.lang.Integer");
+            };
+            var takes = kind(component) == TypeKind.BOOLEAN
+                    ? CD_boolean
+                    : kind(component).asLoadable().upperBound();
+            code.invokestatic(hasher, "hashCode", MethodTypeDesc.of(CD_int, takes)).iadd();
+        }
+        code.ireturn();
+    }
+
+    /** The getters of a record's fields follow its class and their names. */
+    private static List<DirectMethodHandleDesc> components(InvokeDynamicInstruction site) {
+        return site.bootstrapArgs().stream().skip(2).map(DirectMethodHandleDesc.class::cast).toList();
+    }
+
+    private static TypeKind kind(DirectMethodHandleDesc component) {
+        return TypeKind.from(component.invocationType().returnType());
+    }
+
+    private static void read(CodeBuilder code, int slot, DirectMethodHandleDesc component) {
+        code.aload(slot).getfield(component.owner(), component.methodName(),
+                component.invocationType().returnType());
+    }
+}
