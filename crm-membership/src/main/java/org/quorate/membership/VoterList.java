@@ -3,7 +3,6 @@ package org.quorate.membership;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.NavigableMap;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,16 +61,9 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
         return since.entrySet().containsAll(before.since.entrySet());
     }
 
-    /** Keeps the entries of voters that are in both lists and were not replaced under the same name. */
-    public <V> SortedMap<NodeName, V> kept(VoterList before, SortedMap<NodeName, V> noted) {
-        if (version == before.version) {
-            return noted;
-        }
-        var kept = new TreeMap<>(noted);
-        kept.keySet().removeIf(voter -> {
-            var came = since.get(voter);
-            return came == null || !came.equals(before.since.get(voter));
-        });
-        return Collections.unmodifiableSortedMap(kept);
+    /** Whether a voter is in both lists, and was not replaced under the same name. */
+    public boolean keeps(VoterList before, NodeName voter) {
+        var came = since.get(voter);
+        return version == before.version || (came != null && came.equals(before.since.get(voter)));
     }
 }

@@ -82,7 +82,10 @@ final class Contents {
                 .putLong(answer.votersVersion());
         int count = Math.min(answer.hears().size(), MOST_HEARD);
         to.put((byte) count);
-        answer.hears().stream().limit(count).forEach(node -> Wire.putName(to, node));
+        var heard = answer.hears().iterator();
+        for (int i = 0; i < count; i++) {
+            Wire.putName(to, heard.next());
+        }
     }
 
     static Frame.Content read(ByteBuffer from) {

@@ -43,6 +43,10 @@ final class DuplicateNames {
         isAccepted = true;
     }
 
+    boolean isAccepted() {
+        return isAccepted;
+    }
+
     /** Records that another node disputes this node's identity. Release a21e810 sends the same text. */
     void objected(NodeName by, String text, long now) {
         if (!text.startsWith("node " + self + " sends from ")) {

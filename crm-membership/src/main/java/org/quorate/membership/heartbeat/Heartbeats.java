@@ -230,7 +230,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /** Withdraws this node if it uses another node's name, so that the two do not both vote under it. */
     private void checkDuplicateName() {
-        if (!rejection.isEmpty()) {
+        if (!rejection.isEmpty() || transport.duplicateNames().isAccepted()) {
             return;
         }
         var patience = hasName
@@ -321,7 +321,9 @@ public final class Heartbeats implements AutoCloseable {
         var step = core.step(state, event, clock.nanos());
         state = step.state();
         wakeAt = step.wakeAt();
-        step.effects().forEach(effect -> perform(effect, link));
+        for (var effect : step.effects()) {
+            perform(effect, link);
+        }
     }
 
     private void perform(HeartbeatEffect effect, int link) {

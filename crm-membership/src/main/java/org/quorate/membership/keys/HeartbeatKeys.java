@@ -1,6 +1,7 @@
 package org.quorate.membership.keys;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.function.Predicate;
 import javax.crypto.SecretKey;
 import org.quorate.membership.NodeName;
@@ -52,7 +53,7 @@ public interface HeartbeatKeys {
             public boolean verifies(NodeName from, Predicate<SecretKey> fits) {
                 for (var rules : keys.accepted()) {
                     for (var each : rules.heartbeats().with(from)) {
-                        if (each.receiving().stream().anyMatch(fits)) {
+                        if (anyFits(each.receiving(), fits)) {
                             heard.merge(from, each.generation(), Math::max);
                             return true;
                         }
@@ -61,5 +62,14 @@ public interface HeartbeatKeys {
                 return false;
             }
         };
+    }
+
+    private static boolean anyFits(List<SecretKey> keys, Predicate<SecretKey> fits) {
+        for (var key : keys) {
+            if (fits.test(key)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

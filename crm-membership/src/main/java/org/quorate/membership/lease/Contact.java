@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
@@ -18,27 +17,28 @@ import org.quorate.membership.VoterList;
  * @param lists which voter list each voter has applied
  * @param regainedAt when a majority last answered after none had for L, or {@link Majority#NONE}
  */
-record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long> heardAt,
+record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
         SortedMap<NodeName, SortedSet<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
         long regainedAt) {
 
-    static final Contact NONE = new Contact(Sorted.empty(), Sorted.empty(), Sorted.empty(),
+    static final Contact NONE = new Contact(Readings.empty(), Readings.empty(), Sorted.empty(),
             Sorted.empty(), Majority.NONE);
 
     /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
     Contact heard(NodeName from, long now) {
-        return new Contact(answeredAsOf, Sorted.with(heardAt, from, now), hears, lists, regainedAt);
+        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt);
     }
 
     Contact answered(NodeName voter, Message.Answer answer, long now) {
-        long before = answeredAsOf.getOrDefault(voter, Long.MIN_VALUE);
+        long before = answeredAsOf.get(voter, Long.MIN_VALUE);
         if (answer.sentAt() <= before || answer.sentAt() > now) {
             return this;
         }
-        return new Contact(Sorted.with(answeredAsOf, voter, answer.sentAt()), heardAt,
-                Sorted.with(hears, voter, answer.hears()), listsWith(voter, answer.votersVersion(), now),
+        return new Contact(answeredAsOf.with(voter, answer.sentAt()), heardAt,
+                answer.hears().equals(hears.get(voter)) ? hears : Sorted.with(hears, voter, answer.hears()),
+                listsWith(voter, answer.votersVersion(), now),
                 regainedAt);
     }
 
@@ -59,12 +59,12 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
      * {@link Majority#NONE} if they have not applied it yet.
      */
     long settledAt(VoterList list) {
-        var applied = new TreeMap<NodeName, Long>();
-        lists.forEach((voter, seen) -> {
-            if (seen.version() >= list.version()) {
-                applied.put(voter, seen.at());
+        var applied = Readings.<NodeName>empty();
+        for (var seen : lists.entrySet()) {
+            if (seen.getValue().version() >= list.version()) {
+                applied = applied.with(seen.getKey(), seen.getValue().at());
             }
-        });
+        }
         long present = Majority.completeAt(list.names(), applied);
         long former = list.former().isEmpty() ? present : Majority.completeAt(list.former(), applied);
         return present == Majority.NONE || former == Majority.NONE
@@ -74,7 +74,7 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
 
     /** The nodes that this voter hears; empty if it answered no Renew sent since {@code noSooner}. */
     SortedSet<NodeName> hears(NodeName voter, long noSooner) {
-        return answeredAsOf.getOrDefault(voter, Majority.NONE) < noSooner
+        return answeredAsOf.get(voter, Majority.NONE) < noSooner
                 ? Collections.emptySortedSet()
                 : hears.getOrDefault(voter, Collections.emptySortedSet());
     }
@@ -92,8 +92,7 @@ record Contact(SortedMap<NodeName, Long> answeredAsOf, SortedMap<NodeName, Long>
         for (var voter : own.voters()) {
             if (!voter.equals(self)) {
                 alone = false;
-                var at = heardAt.get(voter);
-                if (at != null && now - at <= lease.toNanos()) {
+                if (heardAt.get(voter, Long.MIN_VALUE) >= now - lease.toNanos()) {
                     return Message.Hearing.TWO_WAY;
                 }
             }

@@ -64,7 +64,7 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
         var answering = new TreeSet<NodeName>();
         long since = now - applied.standings().timings().failureDetection().toNanos();
         for (var voter : applied.standings().voters()) {
-            if (contact.answeredAsOf().getOrDefault(voter, Majority.NONE) >= since) {
+            if (contact.answeredAsOf().get(voter, Majority.NONE) >= since) {
                 answering.add(voter);
             }
         }
@@ -93,7 +93,10 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
 
     public MembershipView view(long now) {
         var ages = new TreeMap<NodeName, Duration>();
-        contact.heardAt().forEach((node, at) -> ages.put(node, Duration.ofNanos(now - at)));
+        var heardAt = contact.heardAt();
+        for (int place = 0; place < heardAt.size(); place++) {
+            ages.put(heardAt.keyAt(place), Duration.ofNanos(now - heardAt.valueAt(place)));
+        }
         long asOf = contact.majorityAsOf(applied.standings());
         long since = asOf == Majority.NONE ? book.startedAt() : asOf;
         return new MembershipView(ages, contact.hears(), Duration.ofNanos(now - since), counts());

@@ -1,7 +1,6 @@
 package org.quorate.membership.lease;
 
 import java.time.Duration;
-import java.util.SortedMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
 import org.quorate.membership.NodeName;
@@ -15,10 +14,10 @@ import org.quorate.membership.VoterList;
  * @param memberAsOf for each voter, the send time of the newest Renew that it answered with "member"
  * @param verdict MEMBER until one voter answers LOST, then LOST permanently
  */
-record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Standing verdict) {
+record LeaseHolding(Incarnation mine, Readings<NodeName> memberAsOf, Standing verdict) {
 
     static LeaseHolding of(Incarnation mine) {
-        return new LeaseHolding(mine, Sorted.empty(), Standing.MEMBER);
+        return new LeaseHolding(mine, Readings.empty(), Standing.MEMBER);
     }
 
     /**
@@ -33,23 +32,23 @@ record LeaseHolding(Incarnation mine, SortedMap<NodeName, Long> memberAsOf, Stan
             case LOST -> lost();
             case UNKNOWN -> this;
             case MEMBER -> countsForMe(voter, answer, own)
-                    ? new LeaseHolding(mine, Sorted.with(memberAsOf, voter, answer.sentAt()), verdict)
+                    ? new LeaseHolding(mine, memberAsOf.with(voter, answer.sentAt()), verdict)
                     : this;
         };
     }
 
     private boolean countsForMe(NodeName voter, Message.Answer answer, Standings own) {
         return verdict != Standing.LOST && own.list().counts(voter, answer.votersVersion())
-                && memberAsOf.getOrDefault(voter, Long.MIN_VALUE) < answer.sentAt();
+                && memberAsOf.get(voter, Long.MIN_VALUE) < answer.sentAt();
     }
 
     /** Drops the answers of voters that have left the list. */
     LeaseHolding afterVoterChange(VoterList before, VoterList now) {
-        return new LeaseHolding(mine, now.kept(before, memberAsOf), verdict);
+        return new LeaseHolding(mine, memberAsOf.only(voter -> now.keeps(before, voter)), verdict);
     }
 
     LeaseHolding lost() {
-        return new LeaseHolding(mine, Sorted.empty(), Standing.LOST);
+        return new LeaseHolding(mine, Readings.empty(), Standing.LOST);
     }
 
     boolean isLost() {

@@ -84,12 +84,11 @@ final class StallPhase {
         var stalls = new TreeMap<>(step.detector.stalls());
         stalls.keySet().removeIf(owner -> !owner.node().equals(step.self));
         for (var owner : step.detector.watchedSince().keySet()) {
-            var heard = step.book.heard().get(owner);
-            if (heard == null || owner.node().equals(step.self)
-                    || heard.appliedIndex() >= step.applied.index()) {
+            long applied = step.book.appliedIndexes().get(owner, Long.MAX_VALUE);
+            if (owner.node().equals(step.self) || applied >= step.applied.index()) {
                 continue;
             }
-            stalls.put(owner, reported(step, owner, stall(step, owner, heard.appliedIndex()), MEMBER_LIMIT));
+            stalls.put(owner, reported(step, owner, stall(step, owner, applied), MEMBER_LIMIT));
         }
         step.detector = step.detector.with(stalls);
     }

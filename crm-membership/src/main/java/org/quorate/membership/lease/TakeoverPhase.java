@@ -45,6 +45,9 @@ final class TakeoverPhase {
     }
 
     static void settle(HeartbeatStep step) {
+        if (step.takeovers.isEmpty()) {
+            return;
+        }
         for (var takeover : step.takeovers.values()) {
             ask(step, takeover);
         }
@@ -69,7 +72,7 @@ final class TakeoverPhase {
         step.takeovers = Sorted.with(step.takeovers, question.id(),
                 takeover.askedAt(step.now, step.period()));
         for (var voter : step.standings().voters()) {
-            if (!takeover.readyAt().containsKey(voter)) {
+            if (!takeover.readyAt().has(voter)) {
                 step.send(voter, new Message.TakeoverAsk(question.id(), question.owners()));
             }
         }

@@ -1,6 +1,5 @@
 package org.quorate.membership.lease;
 
-import java.util.SortedMap;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
@@ -14,7 +13,7 @@ import org.quorate.membership.VoterList;
  * @param asked how often the voters were asked
  * @param nextAskAt when the voters that have not confirmed are asked again
  */
-record TakeoverProgress(TakeoverQuestion question, SortedMap<NodeName, Long> readyAt, int asked,
+record TakeoverProgress(TakeoverQuestion question, Readings<NodeName> readyAt, int asked,
         long nextAskAt) {
 
     /** The first retry comes after the period divided by this. Then the pauses double. */
@@ -22,7 +21,7 @@ record TakeoverProgress(TakeoverQuestion question, SortedMap<NodeName, Long> rea
     private static final int SLOWEST = 4;
 
     static TakeoverProgress of(TakeoverQuestion question, long now) {
-        return new TakeoverProgress(question, Sorted.empty(), 0, now);
+        return new TakeoverProgress(question, Readings.empty(), 0, now);
     }
 
     /**
@@ -36,13 +35,14 @@ record TakeoverProgress(TakeoverQuestion question, SortedMap<NodeName, Long> rea
         }
         long youngest = tell.memberAges().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
         long missing = Math.max(0, question.leastAge().toNanos() - youngest);
-        long ready = Math.min(now + missing, readyAt.getOrDefault(voter, Long.MAX_VALUE));
-        return new TakeoverProgress(question, Sorted.with(readyAt, voter, ready), asked, nextAskAt);
+        long ready = Math.min(now + missing, readyAt.get(voter, Long.MAX_VALUE));
+        return new TakeoverProgress(question, readyAt.with(voter, ready), asked, nextAskAt);
     }
 
     /** Drops the answers of voters that have left the list. */
     TakeoverProgress afterVoterChange(VoterList before, VoterList now) {
-        return new TakeoverProgress(question, now.kept(before, readyAt), asked, nextAskAt);
+        return new TakeoverProgress(question, readyAt.only(voter -> now.keeps(before, voter)), asked,
+                nextAskAt);
     }
 
     /**

@@ -1,10 +1,7 @@
 package org.quorate.membership.lease;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -15,20 +12,20 @@ import org.quorate.membership.Standing;
  * A voter's records: when it heard each node, and when it last answered "member" to it.
  *
  * @param startedAt when this life began; no reported age reaches further back
- * @param heard the newest two-way Renew of each incarnation; kept for {@link #KEPT}
+ * @param heard when the newest two-way Renew of each incarnation came; kept for {@link #KEPT}
+ * @param appliedIndexes the indexes in those Renews
  * @param memberAnswers when each owner was last answered "member"; kept for {@link #KEPT}
  */
-record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner, Long> memberAnswers) {
+record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedIndexes,
+        Readings<Owner> memberAnswers) {
 
     /** Longer than any takeover wait, so a forgotten answer is always old enough. */
     static final Duration KEPT = Duration.ofHours(1);
 
-    record Heard(long at, long appliedIndex) {}
-
     record Answered(VoterBook book, Message.Answer answer) {}
 
     static VoterBook startedAt(long now) {
-        return new VoterBook(now, Sorted.empty(), Sorted.empty());
+        return new VoterBook(now, Readings.empty(), Readings.empty(), Readings.empty());
     }
 
     /** Checks the standing and records the time in one step. The answer must be sent only afterwards. */
@@ -37,7 +34,8 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
         var standing = applied.of(asker);
         var book = hearing(asker, renew, now);
         if (standing == Standing.MEMBER) {
-            book = new VoterBook(startedAt, book.heard, recorded(asker, now));
+            book = new VoterBook(startedAt, book.heard, book.appliedIndexes,
+                    memberAnswers.with(asker, now).from(now - KEPT.toNanos()));
         }
         return new Answered(book, new Message.Answer(renew.incarnation(), renew.sentAt(), standing,
                 applied.index(), applied.standings().votersVersion(), hears));
@@ -48,22 +46,15 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
         if (renew.hearing() != Message.Hearing.TWO_WAY) {
             return this;
         }
-        var copy = new TreeMap<>(heard);
-        copy.values().removeIf(last -> now - last.at() > KEPT.toNanos());
-        copy.put(asker, new Heard(now, renew.appliedIndex()));
-        return new VoterBook(startedAt, Collections.unmodifiableSortedMap(copy), memberAnswers);
-    }
-
-    private SortedMap<Owner, Long> recorded(Owner owner, long now) {
-        var copy = new TreeMap<>(memberAnswers);
-        copy.values().removeIf(at -> now - at > KEPT.toNanos());
-        copy.put(owner, now);
-        return Collections.unmodifiableSortedMap(copy);
+        var times = heard.with(asker, now).from(now - KEPT.toNanos());
+        var indexes = appliedIndexes.with(asker, renew.appliedIndex());
+        return new VoterBook(startedAt, times,
+                indexes.size() == times.size() ? indexes : indexes.only(times::has), memberAnswers);
     }
 
     /** The age of the last "member" answer. Defaults to the uptime, as an earlier life may have given one. */
     long memberAge(Owner owner, long now) {
-        return now - memberAnswers.getOrDefault(owner, startedAt);
+        return now - memberAnswers.get(owner, startedAt);
     }
 
     /** How long the node has not been heard. {@link Incarnation#NONE} means any incarnation. */
@@ -75,22 +66,21 @@ record VoterBook(long startedAt, SortedMap<Owner, Heard> heard, SortedMap<Owner,
     long lastHeardAt(Owner about) {
         if (about.incarnation().equals(Incarnation.NONE)) {
             long newest = startedAt;
-            for (var last : heard.entrySet()) {
-                if (last.getKey().node().equals(about.node())) {
-                    newest = Math.max(newest, last.getValue().at());
+            for (int place = 0; place < heard.size(); place++) {
+                if (heard.keyAt(place).node().equals(about.node())) {
+                    newest = Math.max(newest, heard.valueAt(place));
                 }
             }
             return newest;
         }
-        var last = heard.get(about);
-        return last == null ? startedAt : last.at();
+        return heard.get(about, startedAt);
     }
 
     SortedSet<NodeName> heardWithin(Duration limit, long now) {
         var nodes = new TreeSet<NodeName>();
-        for (var last : heard.entrySet()) {
-            if (now - last.getValue().at() <= limit.toNanos()) {
-                nodes.add(last.getKey().node());
+        for (int place = 0; place < heard.size(); place++) {
+            if (now - heard.valueAt(place) <= limit.toNanos()) {
+                nodes.add(heard.keyAt(place).node());
             }
         }
         return nodes;

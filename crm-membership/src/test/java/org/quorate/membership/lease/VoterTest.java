@@ -160,6 +160,6 @@ class VoterTest {
 
         assertThat(z.state.book().memberAge(owner(X), z.nanos()))
                 .isEqualTo((z.nowMs - answeredAt) * 1_000_000);
-        assertThat(z.state.book().memberAnswers()).containsKey(owner(X));
+        assertThat(z.state.book().memberAnswers().has(owner(X))).isTrue();
     }
 }
