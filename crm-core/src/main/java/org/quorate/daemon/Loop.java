@@ -90,9 +90,13 @@ final class Loop implements AutoCloseable {
 
     /** A step looks at every resource. One step per result would cost more than the agents do. */
     private boolean canWait(News news) {
-        return local.actions().begun().size() >= BACKLOG && news instanceof News.Heard(var event)
-                && (event instanceof NodeEvent.ActionEnded || event instanceof NodeEvent.MonitorReported
-                        || event instanceof NodeEvent.Answered);
+        return local.actions().begun().size() >= BACKLOG && switch (news) {
+            case News.Heard(var event) ->
+                event instanceof NodeEvent.ActionEnded || event instanceof NodeEvent.MonitorReported
+                        || event instanceof NodeEvent.Answered;
+            case News.StateChanged _ -> true;
+            case News.MustEnd _ -> false;
+        };
     }
 
     private void take(List<News> news) {

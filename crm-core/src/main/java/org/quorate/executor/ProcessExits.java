@@ -25,7 +25,7 @@ final class ProcessExits implements AutoCloseable {
     private static final int EPOLL_CLOEXEC = 0x80000;
     private static final int MOST_AT_ONCE = 64;
     /** How long the thread may go on after {@link #close}. */
-    private static final int LONGEST_WAIT_MS = 1000;
+    private static final int LONGEST_WAIT_MS = 10_000;
     /** The kernel packs its struct epoll_event on this architecture only. */
     private static final boolean IS_PACKED = System.getProperty("os.arch", "").equals("amd64");
     private static final int EVENT = IS_PACKED ? 12 : 16;

@@ -9,15 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 
 /**
  * A few numbers that the guardian may read at any time. They are written as two equal lines in one write. If
  * the lines differ, the reader knows that it saw a partial write.
  */
 final class TwinRecord implements AutoCloseable {
+
+    private static final int DIGITS = 19;
 
     private final FileChannel file;
 
@@ -31,11 +30,15 @@ final class TwinRecord implements AutoCloseable {
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
     }
 
-    /** Overwrites in place, so the numbers have a fixed width. */
+    /** Overwrites in place, so the numbers have a fixed width. None may be negative. */
     void write(long... numbers) throws IOException {
-        var line = LongStream.of(numbers).mapToObj(number -> String.format(Locale.ROOT, "%019d", number))
-                .collect(Collectors.joining(" ", "", "\n"));
-        var bytes = ByteBuffer.wrap((line + line).getBytes(StandardCharsets.US_ASCII));
+        var line = new StringBuilder();
+        for (long number : numbers) {
+            var digits = Long.toString(number);
+            line.repeat('0', DIGITS - digits.length()).append(digits).append(' ');
+        }
+        line.setCharAt(line.length() - 1, '\n');
+        var bytes = ByteBuffer.wrap(line.toString().repeat(2).getBytes(StandardCharsets.US_ASCII));
         long at = 0;
         while (bytes.hasRemaining()) {
             at += file.write(bytes, at);
