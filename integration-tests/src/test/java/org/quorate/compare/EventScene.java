@@ -167,6 +167,16 @@ final class EventScene implements AutoCloseable {
         return poller.firstFromAnother(serving(), server.nanos()).isPresent();
     }
 
+    /** After a takeover, notes how much of it the agents took. */
+    void noteAgentTime() throws IOException {
+        var answer = poller.firstFromAnother(serving(), server.nanos());
+        if (answer.isPresent()) {
+            cluster.awaitSettled();
+            cluster.stack().agentTime(others().getFirst(), server.nanos(), answer.get().nanos())
+                    .ifPresent(time -> note("the agents take", EventOutcome.seconds(time)));
+        }
+    }
+
     void harm(String what) {
         harms.add(what);
     }

@@ -21,6 +21,8 @@ final class IdleCost {
     static final String PROCESSOR = "processor";
 
     private static final Duration WARM_UP = Duration.ofSeconds(20);
+    /** The JVM compiles a method after 200 calls, and the log's heartbeat comes once a second. */
+    private static final Duration COMPILING = Duration.ofMinutes(4);
     private static final Duration LENGTH = Duration.ofSeconds(30);
 
     record OfNode(double percent, double mebibytes) {}
@@ -35,9 +37,12 @@ final class IdleCost {
         scene.sendClientAway();
         var nodes = new ArrayList<>(scene.others());
         nodes.add(scene.serving());
+        var early = of(nodes);
+        EventScene.sleep(COMPILING);
         var costs = of(nodes);
         scene.note(MEMORY, memory(costs));
         scene.note(PROCESSOR, processor(costs.subList(0, costs.size() - 1)));
+        scene.note("in the first minute", processor(early.subList(0, early.size() - 1)));
         scene.note("with the monitors", processor(List.of(costs.getLast())));
         scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
     }
@@ -78,7 +83,7 @@ final class IdleCost {
     }
 
     /** The time that everything on each node has used so far. It is read from outside, to add none. */
-    private static List<Long> processorMicros(List<LabNode> nodes) throws IOException {
+    static List<Long> processorMicros(List<LabNode> nodes) throws IOException {
         var micros = new ArrayList<Long>();
         for (var node : nodes) {
             micros.add(number(node, "/sys/fs/cgroup/cpu.stat", "usage_usec"));

@@ -21,6 +21,7 @@ final class OutageEvents {
         return new ComparedEvent(POWER_LOSS, 5, EventGoal.shorterBy(10), scene -> {
             scene.serving().kill9();
             awaitTakeover(scene);
+            scene.noteAgentTime();
         });
     }
 
@@ -43,6 +44,7 @@ final class OutageEvents {
             }
             scene.serving().kill9();
             awaitTakeover(scene);
+            scene.noteAgentTime();
         });
     }
 

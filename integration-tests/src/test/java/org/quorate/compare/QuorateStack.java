@@ -68,6 +68,11 @@ final class QuorateStack implements Stack {
                         && members.stream().map(LabNode::name).allMatch(view::isMember));
     }
 
+    @Override
+    public Optional<Duration> agentTime(LabNode node, long from, long until) throws IOException {
+        return Optional.of(AgentTime.of(cluster, node, from, until));
+    }
+
     private View view(LabNode node) {
         return cluster.status(node).map(View::of).orElse(View.NOTHING);
     }

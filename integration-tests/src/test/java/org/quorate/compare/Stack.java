@@ -2,6 +2,7 @@ package org.quorate.compare;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.lab.Lab;
@@ -65,6 +66,11 @@ public sealed interface Stack permits QuorateStack, PacemakerStack {
 
     /** Whether exactly these nodes are members, and the DC has nothing to do. */
     boolean isSettled(List<LabNode> members) throws IOException;
+
+    /** See {@link AgentTime}. Empty if the product does not record it. */
+    default Optional<Duration> agentTime(LabNode node, long from, long until) throws IOException {
+        return Optional.empty();
+    }
 
     /** The last lines of a node's log. */
     String logTail(LabNode node, int lines) throws IOException;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -25,9 +26,11 @@ final class StartEvents {
             for (var node : scene.lab().nodes()) {
                 node.revive();
             }
+            var before = processorTime(scene);
             var began = System.nanoTime();
             scene.cluster().startWhatIsDown();
             scene.milestone(began, "served at", () -> scene.hasAnswerSince(began));
+            scene.note("processor time", EventOutcome.seconds(processorTime(scene).minus(before)));
         });
     }
 
@@ -47,7 +50,23 @@ final class StartEvents {
                     + " op monitor interval=30min timeout=20s\n").collect(Collectors.joining()));
             scene.cluster().await("all run", LIMIT, () -> running(scene) == MANY);
             scene.note("all run at", since(began));
+            scene.cluster().await("the first monitors have run", LIMIT, () -> isSettled(scene));
         });
+    }
+
+    /** Under this load Pacemaker's commands can outlast their limit. */
+    private static boolean isSettled(EventScene scene) {
+        try {
+            return scene.cluster().stack().isSettled(scene.lab().nodes());
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    private static Duration processorTime(EventScene scene) throws IOException {
+        return Duration.of(
+                IdleCost.processorMicros(scene.lab().nodes()).stream().mapToLong(Long::longValue).sum(),
+                ChronoUnit.MICROS);
     }
 
     private static String since(long began) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.crmsh.demo.MysqlDrbd;
@@ -28,6 +29,7 @@ final class MachineEventRun {
     private final long begun = System.nanoTime();
     private final List<String> turnedOff = new ArrayList<>();
     private final Map<String, Long> reached = new HashMap<>();
+    private Optional<Duration> agentTime = Optional.empty();
 
     private MachineEventRun(DatabaseRig rig) {
         this.rig = rig;
@@ -50,7 +52,7 @@ final class MachineEventRun {
                 MysqlDrbd.missingUpTo(rig.lab(), rig.writer().good()).size(), run.ended(),
                 rig.countInServerLogs(CRASH_RECOVERY) - recoveries,
                 rig.countInServerLogs(DatabaseRig.STARTED) - starts,
-                run.steps());
+                run.steps(), run.agentTime);
     }
 
     private void blackout() throws IOException {
@@ -111,7 +113,9 @@ final class MachineEventRun {
             return rig.writer().firstFromAnother(lost, begun).isPresent();
         });
         rig.power().shots().stream().findFirst().ifPresent(shot -> reached.put("fenced", shot.nanos()));
-        reached.put("first row", rig.writer().firstFromAnother(lost, begun).orElseThrow().nanos());
+        long served = rig.writer().firstFromAnother(lost, begun).orElseThrow().nanos();
+        reached.put("first row", served);
+        agentTime = rig.stack().agentTime(begun, served);
     }
 
     private void noteIfLogged(String step, MachineNode machine, int known, String words) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * What an event cost.
@@ -12,9 +13,10 @@ import java.util.Locale;
  *     itself turned off
  * @param starts how often the database's server started
  * @param steps where the time went after a power loss
+ * @param agentTime how much of that time agents were at work
  */
 record MachineOutcome(Duration silence, int rowsLost, List<String> ended, long crashRecoveries, long starts,
-        List<Step> steps) {
+        List<Step> steps, Optional<Duration> agentTime) {
 
     static final String HEADING = "| event | protection | product | longest silence | rows lost "
             + "| reset or fenced | crash recovery | server |\n|---|---|---|---|---|---|---|---|";

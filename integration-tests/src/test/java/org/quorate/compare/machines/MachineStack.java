@@ -1,6 +1,8 @@
 package org.quorate.compare.machines;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
 
@@ -17,6 +19,11 @@ sealed interface MachineStack permits QuorateOnMachines, PacemakerOnMachines {
 
     /** Whether both machines are members, and the DC has nothing to do. */
     boolean isSettled() throws IOException;
+
+    /** How long agents were at work in that time, once the takeover has ended. Empty if not recorded. */
+    default Optional<Duration> agentTime(long from, long until) throws IOException {
+        return Optional.empty();
+    }
 
     /** Whether arb sees that the machine is no member. It costs the machines no time. */
     boolean hasLost(LabNode machine) throws IOException;

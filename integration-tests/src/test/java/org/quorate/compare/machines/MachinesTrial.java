@@ -122,7 +122,11 @@ class MachinesTrial {
         if (!outcome.steps().isEmpty()) {
             steps.add("* " + product.title() + ", " + protection.title() + ": " + outcome.steps().stream()
                     .map(step -> step.until() + " " + MachineOutcome.seconds(step.took()))
-                    .collect(Collectors.joining(", ")));
+                    .collect(Collectors.joining(", "))
+                    + outcome.agentTime()
+                            .map(time -> "; of all that, the agents and the database take "
+                                    + MachineOutcome.seconds(time))
+                            .orElse(""));
         }
     }
 

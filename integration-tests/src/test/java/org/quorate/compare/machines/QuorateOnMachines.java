@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.compare.AgentTime;
 import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.demo.View;
@@ -73,6 +75,12 @@ final class QuorateOnMachines implements MachineStack {
     public boolean hasLost(LabNode machine) {
         var view = view();
         return view.isQuorate() && !view.isMember(machine.name());
+    }
+
+    @Override
+    public Optional<Duration> agentTime(long from, long until) throws IOException {
+        crm("cluster", "wait");
+        return Optional.of(AgentTime.of(cluster, arbiter, from, until));
     }
 
     private View view() {
