@@ -102,9 +102,10 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
 
     private void resource(ResourceLine resource, Place place) {
         var id = new ResourceId(resource.id());
+        var agent = resource.agent().orElse("");
         var labels = new String[]{"node", place.node(), "resource", resource.id(), "role",
                 EnumWords.word(place.role()), "managed", Boolean.toString(!resource.isUnmanaged()),
-                "agent", resource.agent().orElse("").replaceFirst("^ocf:", "ocf::"), "group",
+                "agent", agent.startsWith("ocf:") ? "ocf:" + agent.substring("ocf".length()) : agent, "group",
                 configuration.groupOf(id).map(group -> group.id().value()).orElse(""),
                 "clone", configuration.cloneOf(id).map(clone -> clone.id().value()).orElse("")};
         var states = List.of("active", "orphaned", "blocked", "failed", "failure_ignored");
