@@ -36,6 +36,9 @@
     <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
+    <!-- Most tests end before the optimizing compiler has paid for itself. -->
+    <test.jvm.brief>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.brief>
+    <test.jvm.unit>${test.jvm.brief}</test.jvm.unit>
     <!-- The default test timeout. Each test runs on a separate thread, so that a hang cannot block the
          timeout. -->
     <test.parameters>
@@ -94,7 +97,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.unit}</argLine>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables><test.fork>0${surefire.forkNumber}</test.fork></systemPropertyVariables>
             <properties><configurationParameters>${test.parameters}</configurationParameters></properties>
@@ -105,7 +108,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.flags}</argLine>
+            <argLine>${test.jvm.flags} ${test.jvm.brief}</argLine>
             <forkCount>1</forkCount>
             <reuseForks>true</reuseForks>
             <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>

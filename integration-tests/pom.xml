@@ -8,8 +8,12 @@
   </parent>
   <artifactId>integration-tests</artifactId>
   <packaging>jar</packaging>
-  <!-- The simulator uses every core by itself. -->
-  <properties><test.forks>1</test.forks><clusters.at.once>2</clusters.at.once></properties>
+  <!-- The simulator uses every core by itself, and runs long enough for the optimizing compiler. -->
+  <properties>
+    <test.forks>1</test.forks>
+    <test.jvm.unit>-XX:+UseParallelGC</test.jvm.unit>
+    <clusters.at.once>3</clusters.at.once>
+  </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
     <dependency><groupId>org.quorate</groupId><artifactId>crmsh</artifactId><scope>test</scope></dependency>
@@ -23,14 +27,14 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
-          <!-- Most clusters mainly wait, so two run at once, each in its own namespaces. -->
+          <!-- Most clusters mainly wait, so several run at once, each in its own namespaces. -->
           <execution>
-            <id>in-pairs</id>
+            <id>together</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
               <forkCount>${clusters.at.once}</forkCount>
               <excludedGroups>alone</excludedGroups>
-              <summaryFile>${project.build.directory}/failsafe-reports/summary-in-pairs.xml</summaryFile>
+              <summaryFile>${project.build.directory}/failsafe-reports/summary-together.xml</summaryFile>
             </configuration>
           </execution>
           <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection. -->
