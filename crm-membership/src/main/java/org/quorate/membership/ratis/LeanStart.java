@@ -47,15 +47,17 @@ final class LeanStart {
         }
     }
 
-    /** The updater leaves its wait for the old signal within 100 ms, and then looks at the log. */
+    /** A signal may still go to the old object, so the new one begins as given. */
     private static void keepSignals(Object updater) throws ReflectiveOperationException {
-        field(updater.getClass(), "awaitForSignal").set(updater, new KeptSignal(updater) {
+        var kept = new KeptSignal(updater) {
 
             @Override
             public boolean await(long time, TimeUnit unit) throws InterruptedException {
                 return super.await(UPDATER_POLL.toMillis(), TimeUnit.MILLISECONDS);
             }
-        });
+        };
+        field(updater.getClass(), "awaitForSignal").set(updater, kept);
+        kept.signal();
     }
 
     private static Object read(Object owner, String name) throws ReflectiveOperationException {
