@@ -8,20 +8,26 @@ import org.quorate.state.Owners;
 /**
  * Collects the heap's old garbage. JDK 25's serial collector would first grow the heap to its limit.
  *
- * <p>A collection pauses the heartbeats for up to 5 ms per MiB of live data. So a heap that may hold too much
- * for the failure detection is left to the JVM: growth costs memory, but a long pause costs a lease.
+ * <p>A collection pauses the heartbeats for 3 to 5 ms per MiB of live data, and 0.25 ms per MiB of garbage.
+ * So the JVM's own, at the limit, costs a lease by its garbage alone. Only a heap whose live data would cost
+ * one too is left to the JVM, which collects least often.
  */
 final class HeapKeeper {
 
-    private static final Duration INTERVAL = Duration.ofMinutes(2);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+
+    /** A little garbage is collected only at every so many looks. */
+    private static final int LOOKS = 24;
     private static final long MIB = 1024 * 1024;
     private static final long GROWTH = 8 * MIB;
+    private static final long MOST_GARBAGE = 64 * MIB;
     /** The live data of a new daemon. */
     private static final long AT_START = 16 * MIB;
-    /** The next two limits hold for this failure detection, and in proportion for others. */
+    /** The next three limits hold for this failure detection, and in proportion for others. */
     private static final Duration DETECTION = Duration.ofMillis(500);
     private static final long MOST_LIVE = 24 * MIB;
     private static final long MOST_ELEMENTS = 200;
+    private static final long MOST_LIVE_IN_A_LEASE = 48 * MIB;
 
     private HeapKeeper() {}
 
@@ -33,11 +39,12 @@ final class HeapKeeper {
     private static void keep(Supplier<Configuration> configuration) {
         long live = AT_START;
         try {
-            while (true) {
+            for (long look = 1;; look++) {
                 Thread.sleep(INTERVAL);
                 var now = configuration.get();
-                if (isDue(used(), live, now.instances().size() + now.constraints().size(),
-                        Owners.timings(now).failureDetection())) {
+                var detection = Owners.timings(now).failureDetection();
+                if (isOverdue(used(), live, detection) || (look % LOOKS == 0 && isDue(used(), live,
+                        now.instances().size() + now.constraints().size(), detection))) {
                     System.gc();
                     live = used();
                 }
@@ -54,8 +61,17 @@ final class HeapKeeper {
      * @param elements the number of resources and constraints
      */
     static boolean isDue(long used, long live, int elements, Duration detection) {
-        double room = (double) detection.toMillis() / DETECTION.toMillis();
+        double room = room(detection);
         return used - live >= GROWTH && live <= MOST_LIVE * room && elements <= MOST_ELEMENTS * room;
+    }
+
+    /** Whether more garbage would make the next collection a danger to the lease. */
+    static boolean isOverdue(long used, long live, Duration detection) {
+        return used - live >= MOST_GARBAGE && live <= MOST_LIVE_IN_A_LEASE * room(detection);
+    }
+
+    private static double room(Duration detection) {
+        return (double) detection.toMillis() / DETECTION.toMillis();
     }
 
     private static long used() {

@@ -18,9 +18,21 @@ class HeapKeeperTest {
     }
 
     @Test
-    void risksNoLeaseIfMuchWasLiveOrTheConfigurationIsLarge() {
+    void aLargeDaemonGetsNoRoutineCollections() {
         assertThat(HeapKeeper.isDue(300 * MIB, 40 * MIB, 5, DEFAULT)).isFalse();
         assertThat(HeapKeeper.isDue(300 * MIB, 16 * MIB, 1000, DEFAULT)).isFalse();
+    }
+
+    @Test
+    void aLargeDaemonIsCollectedBeforeItsGarbageAloneWouldCostTheLease() {
+        assertThat(HeapKeeper.isOverdue(93 * MIB, 30 * MIB, DEFAULT)).isFalse();
+        assertThat(HeapKeeper.isOverdue(94 * MIB, 30 * MIB, DEFAULT)).isTrue();
+    }
+
+    @Test
+    void aHeapWhoseEveryCollectionCostsTheLeaseIsLeftToTheJvm() {
+        assertThat(HeapKeeper.isOverdue(500 * MIB, 100 * MIB, DEFAULT)).isFalse();
+        assertThat(HeapKeeper.isOverdue(500 * MIB, 100 * MIB, Duration.ofSeconds(2))).isTrue();
     }
 
     @Test

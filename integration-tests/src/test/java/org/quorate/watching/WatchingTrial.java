@@ -154,6 +154,19 @@ class WatchingTrial {
             assertThat(cluster.metrics(node)).contains("resource=\"r999\"");
             Files.writeString(WatchedCluster.result("scrape.txt"),
                     "scrapes of 1,000 resources, from the first (ms): " + times + "\n");
+            pollsLeaveTheHeapSmall(test, node);
         }
+    }
+
+    /** Their garbage alone would fill the heap's 768 MiB. */
+    private static void pollsLeaveTheHeapSmall(ClusterUnderTest test, LabNode node) throws IOException {
+        for (int poll = 0; poll < 1000; poll++) {
+            assertThat(test.cluster().status(node)).isPresent();
+        }
+        var peak = Files.readAllLines(Path.of("/proc/" + test.cluster().daemon(node).pid() + "/status"))
+                .stream()
+                .filter(line -> line.startsWith("VmHWM:")).findFirst().orElseThrow();
+        assertThat(Long.parseLong(peak.replaceAll("\\D", "")) / 1024).as("the most memory, in MiB")
+                .isBetween(50L, 512L);
     }
 }
