@@ -12,7 +12,7 @@
   <properties>
     <test.forks>1</test.forks>
     <test.jvm.unit>-XX:+UseParallelGC</test.jvm.unit>
-    <clusters.at.once>3</clusters.at.once>
+    <clusters.at.once>2</clusters.at.once>
   </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
@@ -27,7 +27,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
-          <!-- Most clusters mainly wait, so several run at once, each in its own namespaces. -->
+          <!-- Two clusters run at once, each in its own namespaces. A third finds no free processor on two cores. -->
           <execution>
             <id>together</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>

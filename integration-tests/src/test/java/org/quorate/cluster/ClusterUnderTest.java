@@ -34,6 +34,8 @@ public final class ClusterUnderTest implements AutoCloseable {
     public static final Duration START = Duration.ofSeconds(50);
     public static final Duration RECOVERY = Duration.ofSeconds(30);
     private static final Duration POLL = Duration.ofMillis(20);
+    /** A long wait looks less often, because each look costs the daemons a status. */
+    private static final long MOST_SLOWING_MS = 80;
     /**
      * These tests check behaviour, not speed. On a busy build machine, a daemon may get no processor for
      * longer than the default of 500 ms.
@@ -307,7 +309,9 @@ public final class ClusterUnderTest implements AutoCloseable {
     public void await(String what, Duration limit, java.util.concurrent.Callable<Boolean> condition) {
         var longest = limit.multipliedBy(hasMachines() ? SLOWER_MACHINES : 1);
         try {
-            org.awaitility.Awaitility.await(what).pollInterval(POLL).pollDelay(Duration.ZERO).atMost(longest)
+            org.awaitility.Awaitility.await(what)
+                    .pollInterval((look, _) -> POLL.plusMillis(Math.min(3L * look, MOST_SLOWING_MS)))
+                    .pollDelay(Duration.ZERO).atMost(longest)
                     .until(condition);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError(
