@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
@@ -31,6 +32,17 @@ public record LocalView(String cluster, NodeName node, String version, long revi
 
         public Quorum {
             voters = Collections.unmodifiableSortedSet(new TreeSet<>(voters));
+        }
+
+        /**
+         * The voters grant a lease as soon as they have applied a node's join. Until it has done so too, its
+         * state is from before its absence, and must not pass for the present one.
+         *
+         * @param holder the incarnation that holds the lease
+         * @param applied this node's incarnation in its own state
+         */
+        public Quorum onceJoined(Incarnation holder, Incarnation applied) {
+            return holder.equals(applied) ? this : new Quorum(Duration.ZERO, voters);
         }
 
         public boolean isQuorate() {

@@ -1,6 +1,5 @@
 package org.quorate.daemon;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +32,6 @@ import org.quorate.decision.Explain;
 import org.quorate.executor.Pauses;
 import org.quorate.history.EntryNotes;
 import org.quorate.membership.Incarnation;
-import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.MembershipAssembly;
@@ -54,7 +52,7 @@ final class Control implements ClusterControl {
 
     private final DaemonSettings settings;
     private final ReplicatedState replicated;
-    private final Membership membership;
+    private final MembershipAssembly membership;
     private final AgentCatalog agents;
     private final Vault vault;
     private final InquiryDesk inquiries;
@@ -130,10 +128,13 @@ final class Control implements ClusterControl {
     }
 
     private void letGo(ResourceId resource, String how) {
-        var status = state().nodes().get(settings.node());
-        var mine = status == null ? Incarnation.NONE : status.incarnation();
-        quorumLoss.updateAndGet(before -> before.letGo(mine, resource, how));
+        quorumLoss.updateAndGet(before -> before.letGo(appliedIncarnation(), resource, how));
         touch();
+    }
+
+    private Incarnation appliedIncarnation() {
+        var status = state().nodes().get(settings.node());
+        return status == null ? Incarnation.NONE : status.incarnation();
     }
 
     @Override
@@ -162,16 +163,12 @@ final class Control implements ClusterControl {
         var left = lease == org.quorate.membership.Lease.NONE
                 ? 0
                 : Math.max(0, lease - membership.clock().nanos());
-        var quorum = new LocalView.Quorum(Duration.ofNanos(left),
-                places.voters(replicated.current()));
+        var quorum = new LocalView.Quorum(Duration.ofNanos(left), places.voters(state()))
+                .onceJoined(membership.leaseHolder(), appliedIncarnation());
         return new LocalView(settings.cluster(), settings.node(), Release.VERSION, revisions.current(),
                 quorum,
                 Deputy.office(membership.log().leadership(), settings.node(), keys.restricted(), state()),
-                membership.view(), logFile());
-    }
-
-    private Path logFile() {
-        return settings.folders().log();
+                membership.view(), settings.folders().log());
     }
 
     @Override

@@ -254,6 +254,11 @@ public final class MembershipAssembly implements Membership {
         return () -> heartbeats.state().leaseUntil();
     }
 
+    /** The incarnation for which this node asks for a lease. */
+    public Incarnation leaseHolder() {
+        return heartbeats.state().leaseHolder();
+    }
+
     @Override
     public MembershipView view() {
         return heartbeats.view()

@@ -37,6 +37,10 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
         return holder.reportedUntil();
     }
 
+    public Incarnation leaseHolder() {
+        return holder.holding().mine();
+    }
+
     /**
      * The time until which this node may submit as leader: L after its last contact with a majority.
      *
