@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.NearTimeout;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.OptionCatalog;
@@ -200,11 +199,5 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                     "there is no node '" + name + "'" + Suggestion.hint(name, names));
         }
         return new NodeName(name);
-    }
-
-    /** The newest known incarnation of a node. */
-    Incarnation incarnation(NodeName node) {
-        var status = state.nodes().get(node);
-        return status == null ? Incarnation.NONE : status.incarnation();
     }
 }

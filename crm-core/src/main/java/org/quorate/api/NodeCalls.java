@@ -50,7 +50,7 @@ final class NodeCalls {
         var node = snapshot.knownNode(body.text("node"));
         var life = body.has("incarnation")
                 ? new Incarnation(body.amount("incarnation"))
-                : snapshot.incarnation(node);
+                : snapshot.state().incarnation(node);
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         return submitting.committed(call.caller(),
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));

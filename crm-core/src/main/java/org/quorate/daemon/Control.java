@@ -31,7 +31,6 @@ import org.quorate.dc.Deputy;
 import org.quorate.decision.Explain;
 import org.quorate.executor.Pauses;
 import org.quorate.history.EntryNotes;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.MembershipAssembly;
@@ -128,13 +127,9 @@ final class Control implements ClusterControl {
     }
 
     private void letGo(ResourceId resource, String how) {
-        quorumLoss.updateAndGet(before -> before.letGo(appliedIncarnation(), resource, how));
+        var mine = state().incarnation(settings.node());
+        quorumLoss.updateAndGet(before -> before.letGo(mine, resource, how));
         touch();
-    }
-
-    private Incarnation appliedIncarnation() {
-        var status = state().nodes().get(settings.node());
-        return status == null ? Incarnation.NONE : status.incarnation();
     }
 
     @Override
@@ -164,7 +159,7 @@ final class Control implements ClusterControl {
                 ? 0
                 : Math.max(0, lease - membership.clock().nanos());
         var quorum = new LocalView.Quorum(Duration.ofNanos(left), places.voters(state()))
-                .onceJoined(membership.leaseHolder(), appliedIncarnation());
+                .onceJoined(membership.leaseHolder(), state().incarnation(settings.node()));
         return new LocalView(settings.cluster(), settings.node(), Release.VERSION, revisions.current(),
                 quorum,
                 Deputy.office(membership.log().leadership(), settings.node(), keys.restricted(), state()),

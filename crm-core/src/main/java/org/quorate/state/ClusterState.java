@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
@@ -57,6 +58,12 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         names.removeIf(name -> nodes.containsKey(name)
                 && nodes.get(name).traits().kind() == NodeStatus.Kind.ARBITER);
         return names;
+    }
+
+    /** The newest known incarnation of a node; {@link Incarnation#NONE} if it has never joined. */
+    public Incarnation incarnation(NodeName node) {
+        var status = nodes.get(node);
+        return status == null ? Incarnation.NONE : status.incarnation();
     }
 
     /** The status of a resource; {@link ResourceStatus#NONE} if it has none. */

@@ -64,6 +64,6 @@ public record VoterList(long version, NavigableMap<NodeName, Long> since, Sorted
     /** Whether a voter is in both lists, and was not replaced under the same name. */
     public boolean keeps(VoterList before, NodeName voter) {
         var came = since.get(voter);
-        return version == before.version || (came != null && came.equals(before.since.get(voter)));
+        return came != null && came.equals(before.since.get(voter));
     }
 }

@@ -30,11 +30,10 @@ record Holder(LeaseHolding holding, long reportedUntil, long reportedAsOf, boole
      * node had applied the change only then. This is needed because the new voter could not be asked earlier.
      */
     Holder afterVoterChange(VoterList before, VoterList now) {
-        var next = holding.afterVoterChange(before, now);
         if (now.version() == before.version()) {
-            return with(next);
+            return this;
         }
-        return new Holder(next, reportedUntil, reportedAsOf, reportedLost,
+        return new Holder(holding.afterVoterChange(before, now), reportedUntil, reportedAsOf, reportedLost,
                 now.hasAllOf(before) ? reportedAsOf : Lease.NONE);
     }
 
