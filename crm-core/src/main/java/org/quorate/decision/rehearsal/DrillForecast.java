@@ -30,6 +30,12 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
     /** A node serves at least this far into its fencing, because the fence agent must start. */
     private static final Duration DEVICE_START = Duration.ofMillis(10);
 
+    /** From a deadline until the guardian has woken and removed an address. */
+    private static final Duration GUARDIAN_ACTS = Duration.ofMillis(15);
+
+    /** From a kill until the processes have gone, and the monitor that this wakes has begun. */
+    static final Duration MONITOR_WAKES = Duration.ofMillis(15);
+
     /** A silence lasts this much longer than the takeover should take. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -39,11 +45,9 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         var monitor = state.resource(resource).on(node).operations().entrySet().stream()
                 .filter(last -> last.getKey().startsWith("monitor_") && !last.getKey().equals("monitor_0"))
                 .map(last -> last.getValue().took()).findFirst();
+        var noticed = MONITOR_WAKES.plus(monitor.orElse(Duration.ZERO)).plus(Timeline.REACTION);
         return MonitorFailure.of(state, resource, node, "drill", survival.now())
-                .map(failure -> of(
-                        survival.afterCommand(failure, Timeline.REACTION.plus(monitor.orElse(Duration.ZERO)),
-                                node),
-                        _ -> Duration.ZERO));
+                .map(failure -> of(survival.afterCommand(failure, noticed, node), _ -> Duration.ZERO));
     }
 
     /**
@@ -62,7 +66,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.
         var lease = timings.lease().minus(timings.heartbeatPeriod().dividedBy(2))
-                .plus(mishap == Mishap.DAEMON ? timings.guarding() : Duration.ZERO);
+                .plus(mishap == Mishap.DAEMON ? timings.guarding().plus(GUARDIAN_ACTS) : Duration.ZERO);
         if (mishap == Mishap.DAEMON) {
             fates = fates.stream()
                     .map(fate -> !fate.isDown() && grace(state, fate, node).compareTo(DAEMON_AWAY) >= 0

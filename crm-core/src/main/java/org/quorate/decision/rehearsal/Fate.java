@@ -1,7 +1,6 @@
 package org.quorate.decision.rehearsal;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -92,13 +91,13 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
                 .filter(timed -> timed.work() instanceof Work.Run run && !run.bringsDown()
                         && places.contains(run.node()))
                 .toList();
-        var last = rising.stream().max(Comparator.comparing(Timed::ends));
+        var last = rising.stream().map(timed -> timed.takesEffect(configuration)).max(Duration::compareTo);
         return last.filter(_ -> touched.containsAll(places)).map(end -> {
             var first = own.getFirst().begins();
             var fencings = timeline.stream()
                     .filter(timed -> timed.work() instanceof Work.Fence && timed.ends().compareTo(first) <= 0)
                     .toList();
-            return new Back(end.ends(), rising.getFirst().ends(),
+            return new Back(end, rising.getFirst().takesEffect(configuration),
                     fencings.stream().map(Timed::begins).findFirst(),
                     fencings.stream().anyMatch(timed -> !timed.isKnown()));
         });

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.model.AgentName;
+import org.quorate.model.Configuration;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
@@ -25,12 +27,24 @@ final class Timeline {
     /** A result reaches another node through the log. Its own node goes on at once. */
     private static final Duration STEP = Duration.ofMillis(10);
 
+    /** Its start looks for the server every 2 s, and sleeps 2 s more when it has found it. */
+    private static final AgentName MYSQL = new AgentName("ocf", "heartbeat", "mysql");
+    private static final Duration MYSQL_LINGERS = Duration.ofSeconds(3);
+
     private final ClusterState before;
     private final Function<Work, Optional<Duration>> recorded;
     private final List<Timed> timed = new ArrayList<>();
 
     /** @param isKnown whether it has ever been timed */
-    record Timed(Work work, Duration begins, Duration ends, boolean isKnown) {}
+    record Timed(Work work, Duration begins, Duration ends, boolean isKnown) {
+
+        /** When clients see its effect. What is ordered after it still waits for its end. */
+        Duration takesEffect(Configuration configuration) {
+            boolean lingers = work instanceof Run run && run.task() == Task.START && configuration
+                    .primitive(run.resource()).filter(one -> one.agent().equals(MYSQL)).isPresent();
+            return lingers ? later(begins, ends.minus(MYSQL_LINGERS)) : ends;
+        }
+    }
 
     /** @param recorded the last duration of an operation that the state does not keep, such as a stop */
     Timeline(ClusterState before, Function<Work, Optional<Duration>> recorded) {

@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.language.AgentKnowledge;
@@ -37,6 +39,7 @@ import org.quorate.state.Voter;
 
 class RehearsalTest {
 
+    private static final Duration NOTICED = DrillForecast.MONITOR_WAKES.plus(Timeline.REACTION);
     private static final Resource.Primitive DISK = primitive("disk", "ocf:heartbeat:Filesystem", Map.of(),
             Map.of());
     private static final Resource.Primitive DEVICE = primitive("power", "stonith:fence_ipmilan", Map.of(),
@@ -229,6 +232,18 @@ class RehearsalTest {
         assertThat(outages.get(r("webs"))).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
     }
 
+    @ParameterizedTest
+    @CsvSource({"ip web, 5", "web ip, 8"})
+    void mysqlAnswersBeforeItsAgentReturnsUnlessItsAddressWaits(String members, long seconds) {
+        var state = survivalOf("primitive web ocf:heartbeat:mysql op monitor interval=1s\n"
+                + "primitive ip ocf:quorate:Dummy\nlocation at all inf: n2\ngroup all " + members).state();
+        state = started(state, "n2", NOON.plusSeconds(1), Duration.ofSeconds(8));
+        var survival = new Survival(state, NOON.plusSeconds(9), voters(3), _ -> Optional.empty());
+
+        assertThat(DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages())
+                .containsEntry(r("all"), NOTICED.plusSeconds(seconds));
+    }
+
     private static ClusterState started(ClusterState state, String node, Instant at, Duration took) {
         var web = state.resource(r("web"));
         var known = web.on(n(node));
@@ -255,7 +270,7 @@ class RehearsalTest {
 
         var outages = DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages();
 
-        assertThat(outages).containsEntry(r("both"), Timeline.REACTION);
+        assertThat(outages).containsEntry(r("both"), NOTICED);
     }
 
     @Test
