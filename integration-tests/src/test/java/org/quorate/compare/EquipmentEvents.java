@@ -99,7 +99,7 @@ final class EquipmentEvents {
                     var returned = System.nanoTime();
                     EventScene.within(Duration.ofMinutes(1), () -> agreeOnADc(scene));
                     var taken = Duration.ofNanos(System.nanoTime() - returned);
-                    scene.note("a DC after", EventOutcome.seconds(taken));
+                    scene.note("a DC after", Figure.of(taken));
                     if (taken.compareTo(ELECTION) > 0) {
                         scene.harm("no DC within 2 s");
                     }

@@ -34,6 +34,12 @@ record EventGoal(String words, Predicate<EventOutcome> alone,
                         .isPresent());
     }
 
+    /** Quorate's figure of that name is below a share of Pacemaker's. */
+    static EventGoal below(String words, String name, double share) {
+        return new EventGoal(words, _ -> true,
+                (ours, theirs) -> ours.figure(name).value() < share * theirs.figure(name).value());
+    }
+
     boolean isMetBy(EventOutcome ours) {
         return ours.harms().isEmpty() && alone.test(ours);
     }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param notes further figures, by name
  */
 record EventOutcome(@Nullable Duration silence, Fate fate, List<String> fenced, List<String> harms,
-        SequencedMap<String, String> notes) {
+        SequencedMap<String, Figure> notes) {
 
     /** What became of the server's process, from best to worst. */
     enum Fate {
@@ -55,6 +55,11 @@ record EventOutcome(@Nullable Duration silence, Fate fate, List<String> fenced, 
                 runs.stream().flatMap(run -> run.harms().stream()).distinct().toList(), median.notes());
     }
 
+    /** A figure that was not measured is NaN, which fails every comparison. */
+    Figure figure(String name) {
+        return notes.getOrDefault(name, new Figure(Double.NaN, "not measured"));
+    }
+
     /** The text of a table's cell. */
     String words() {
         var words = new ArrayList<String>();
@@ -67,7 +72,7 @@ record EventOutcome(@Nullable Duration silence, Fate fate, List<String> fenced, 
         }
         words.addAll(harms);
         var text = new StringBuilder(String.join(", ", words));
-        notes.forEach((name, value) -> text.append("; ").append(name).append(' ').append(value));
+        notes.forEach((name, figure) -> text.append("; ").append(name).append(' ').append(figure.words()));
         return text.toString();
     }
 

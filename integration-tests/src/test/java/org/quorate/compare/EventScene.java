@@ -50,7 +50,7 @@ final class EventScene implements AutoCloseable {
     private final ComparedService service;
     private final Poller poller;
     private final List<String> harms = new ArrayList<>();
-    private final SequencedMap<String, String> notes = new LinkedHashMap<>();
+    private final SequencedMap<String, Figure> notes = new LinkedHashMap<>();
     private final List<Step> afterwards = new ArrayList<>();
     private Server server;
     private boolean countsSilence = true;
@@ -155,8 +155,8 @@ final class EventScene implements AutoCloseable {
     /** Waits for a fact, and notes how long after {@code began} it held. */
     void milestone(long began, String name, Fact fact) throws IOException {
         note(name, within(START_LIMIT, fact)
-                ? EventOutcome.seconds(Duration.ofNanos(System.nanoTime() - began))
-                : "no time");
+                ? Figure.of(Duration.ofNanos(System.nanoTime() - began))
+                : Figure.NEVER);
     }
 
     boolean hasAnswerSince(long nanos) {
@@ -173,7 +173,7 @@ final class EventScene implements AutoCloseable {
         if (answer.isPresent()) {
             cluster.awaitSettled();
             cluster.stack().agentTime(others().getFirst(), server.nanos(), answer.get().nanos())
-                    .ifPresent(time -> note("the agents take", EventOutcome.seconds(time)));
+                    .ifPresent(time -> note("the agents take", Figure.of(time)));
         }
     }
 
@@ -181,8 +181,8 @@ final class EventScene implements AutoCloseable {
         harms.add(what);
     }
 
-    void note(String name, String value) {
-        notes.put(name, value);
+    void note(String name, Figure figure) {
+        notes.put(name, figure);
     }
 
     /** Ends the client, for an event whose silence says nothing. */

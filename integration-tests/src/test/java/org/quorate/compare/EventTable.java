@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.compare.Stack.Product;
 
 /** Collects outcomes, and prints each row when it is complete. Thread-safe. */
@@ -20,11 +22,11 @@ final class EventTable {
 
     private record Row(String title, ComparedEvent event, Map<Product, EventOutcome> outcomes) {
 
-        boolean isMet() {
+        boolean meets(EventGoal goal) {
             var ours = outcomes.get(Product.QUORATE);
             var theirs = outcomes.get(Product.PACEMAKER);
-            return ours != null && event.goal().isMetBy(ours)
-                    && (theirs == null || event.goal().beside().test(ours, theirs));
+            return ours != null && goal.isMetBy(ours)
+                    && (theirs == null || goal.beside().test(ours, theirs));
         }
 
         String cells(Function<EventOutcome, String> words) {
@@ -38,9 +40,17 @@ final class EventTable {
         }
 
         String line() {
-            return "| %s%s | %s %s: %s |".formatted(title,
+            return "| %s%s | %s %s |".formatted(title,
                     event.runs() == 1 ? "" : " (" + event.runs() + " runs)",
-                    cells(EventOutcome::words), event.goal().words(), isMet() ? "met" : "**missed**");
+                    cells(EventOutcome::words), verdicts());
+        }
+
+        /** The aims need both products. */
+        private String verdicts() {
+            var aims = event.aims().stream().filter(_ -> outcomes.containsKey(Product.PACEMAKER));
+            return Stream.concat(Stream.of(event.goal()), aims)
+                    .map(goal -> goal.words() + (meets(goal) ? ": met" : ": **missed**"))
+                    .collect(Collectors.joining("; "));
         }
     }
 
@@ -72,7 +82,8 @@ final class EventTable {
 
     /** The titles of the events whose goal is missed. */
     synchronized List<String> missed() {
-        return rows.values().stream().filter(row -> !row.isMet()).map(Row::title).toList();
+        return rows.values().stream().filter(row -> !row.meets(row.event().goal()))
+                .map(Row::title).toList();
     }
 
     /** Writes the whole table, and README's excerpt, for {@code bin/paste-figures}. */
@@ -101,11 +112,11 @@ final class EventTable {
                         "nginx: " + OutageEvents.PLANNED_MOVE,
                         silence),
                 headline("`crm status`, beside `crm_mon -1`", "nginx: " + IdleCost.NAME,
-                        outcome -> outcome.notes().getOrDefault(IdleCost.STATUS, "")),
+                        outcome -> outcome.figure(IdleCost.STATUS).words()),
                 headline("memory per node", "nginx: " + IdleCost.NAME,
-                        outcome -> outcome.notes().getOrDefault(IdleCost.MEMORY, "")),
+                        outcome -> outcome.figure(IdleCost.MEMORY).words()),
                 headline("idle processor time, share of a core", "nginx: " + IdleCost.NAME,
-                        outcome -> outcome.notes().getOrDefault(IdleCost.PROCESSOR, "")));
+                        outcome -> outcome.figure(IdleCost.PROCESSOR).words()));
     }
 
     private String headline(String label, String title, Function<EventOutcome, String> words) {

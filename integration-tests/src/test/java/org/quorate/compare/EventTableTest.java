@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.compare.EventOutcome.Fate;
@@ -47,6 +48,23 @@ class EventTableTest {
     void aPowerLossIsJudgedBesidePacemakers() {
         assertThat(meets(POWER_LOSS, outcome(790, Fate.KILLED))).isTrue();
         assertThat(meets(POWER_LOSS, outcome(810, Fate.KILLED))).isFalse();
+    }
+
+    @Test
+    void eachAimGetsItsVerdictAndWhatWasNotMeasuredIsMissed() {
+        var title = "nginx: " + IdleCost.NAME;
+        table.add(title, Product.QUORATE, idle(61, 0.6));
+        table.add(title, Product.PACEMAKER, idle(100, 0.7));
+
+        assertThat(printed.getFirst()).contains("memory 61 MiB", "0.6 of the memory: **missed**",
+                "less processor: met", "a faster status: **missed**");
+        assertThat(table.missed()).doesNotContain(title);
+    }
+
+    private static EventOutcome idle(double mebibytes, double percent) {
+        var costs = List.of(new IdleCost.OfNode(percent, mebibytes));
+        return new EventOutcome(null, Fate.SAME, List.of(), List.of(), new LinkedHashMap<>(Map.of(
+                IdleCost.MEMORY, IdleCost.memory(costs), IdleCost.PROCESSOR, IdleCost.processor(costs))));
     }
 
     @Test

@@ -5,11 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.crmsh.lab.LabNode;
 
 /** Measures what an idle cluster costs. Run no second cluster of a product then: they would share memory. */
@@ -19,6 +15,7 @@ final class IdleCost {
     static final String STATUS = "status";
     static final String MEMORY = "memory";
     static final String PROCESSOR = "processor";
+    private static final String SERVING = "with the monitors";
 
     private static final Duration WARM_UP = Duration.ofSeconds(20);
     /** The JVM compiles a method after 200 calls, and the log's heartbeat comes once a second. */
@@ -30,7 +27,11 @@ final class IdleCost {
     private IdleCost() {}
 
     static ComparedEvent event() {
-        return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure);
+        return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure).aiming(
+                EventGoal.below("0.6 of the memory", MEMORY, 0.6),
+                EventGoal.below("less processor", PROCESSOR, 1),
+                EventGoal.below("less with the monitors", SERVING, 1),
+                EventGoal.below("a faster status", STATUS, 1));
     }
 
     private static void measure(EventScene scene) throws IOException {
@@ -43,8 +44,8 @@ final class IdleCost {
         scene.note(MEMORY, memory(costs));
         scene.note(PROCESSOR, processor(costs.subList(0, costs.size() - 1)));
         scene.note("in the first minute", processor(early.subList(0, early.size() - 1)));
-        scene.note("with the monitors", processor(List.of(costs.getLast())));
-        scene.note(STATUS, statusMillis(scene, nodes.getFirst()) + " ms");
+        scene.note(SERVING, processor(List.of(costs.getLast())));
+        scene.note(STATUS, Figure.of(List.of(statusMillis(scene, nodes.getFirst())), "%.0f", "ms"));
     }
 
     static List<OfNode> of(List<LabNode> nodes) throws IOException {
@@ -60,16 +61,16 @@ final class IdleCost {
         return costs;
     }
 
-    static String memory(List<OfNode> costs) {
-        return range("%.0f", costs.stream().map(OfNode::mebibytes).toList()) + " MiB";
+    static Figure memory(List<OfNode> costs) {
+        return Figure.of(costs.stream().map(OfNode::mebibytes).toList(), "%.0f", "MiB");
     }
 
-    static String processor(List<OfNode> costs) {
-        return range("%.1f", costs.stream().map(OfNode::percent).toList()) + " %";
+    static Figure processor(List<OfNode> costs) {
+        return Figure.of(costs.stream().map(OfNode::percent).toList(), "%.1f", "%");
     }
 
     /** The median, timed on the node, so that entering it does not count. */
-    private static long statusMillis(EventScene scene, LabNode node) throws IOException {
+    private static double statusMillis(EventScene scene, LabNode node) throws IOException {
         var nanos = NodeScript.run(node, """
                 for _ in $(seq 21); do
                     began=$(date +%s%N)
@@ -79,7 +80,7 @@ final class IdleCost {
                 done
                 """, scene.cluster().stack().statusCommand(node).toArray(String[]::new))
                 .lines().map(Long::valueOf).sorted().toList();
-        return Duration.ofNanos(nanos.get(nanos.size() / 2)).toMillis();
+        return nanos.get(nanos.size() / 2) / 1e6;
     }
 
     /** The time that everything on each node has used so far. It is read from outside, to add none. */
@@ -103,11 +104,5 @@ final class IdleCost {
         return Files.readAllLines(node.seenFromHere(Path.of(file))).stream().map(line -> line.split(" +", -1))
                 .filter(fields -> fields[0].equals(name)).map(fields -> Long.valueOf(fields[1])).findFirst()
                 .orElseThrow(() -> new IOException(file + " on " + node.name() + " has no " + name));
-    }
-
-    private static String range(String format, List<Double> values) {
-        return Stream.of(Collections.min(values), Collections.max(values))
-                .map(value -> String.format(Locale.ROOT, format, value)).distinct()
-                .collect(Collectors.joining(" to "));
     }
 }

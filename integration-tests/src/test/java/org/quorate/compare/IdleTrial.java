@@ -52,6 +52,7 @@ class IdleTrial {
 
     private static void say(String version, List<IdleCost.OfNode> costs) {
         ProgressPrinter
-                .say(version + ": " + IdleCost.processor(costs) + " of a core, " + IdleCost.memory(costs));
+                .say(version + ": " + IdleCost.processor(costs).words() + " of a core, "
+                        + IdleCost.memory(costs).words());
     }
 }

@@ -14,6 +14,9 @@ final class StartEvents {
     private static final int MANY = 1000;
     private static final Path STATES = Path.of("/run/many");
     private static final Duration LIMIT = Duration.ofMinutes(15);
+    private static final String SERVED = "served at";
+    private static final String AGENTS = "the agents alone take";
+    private static final String ALL_RUN = "all run at";
 
     private StartEvents() {}
 
@@ -29,9 +32,9 @@ final class StartEvents {
             var before = processorTime(scene);
             var began = System.nanoTime();
             scene.cluster().startWhatIsDown();
-            scene.milestone(began, "served at", () -> scene.hasAnswerSince(began));
-            scene.note("processor time", EventOutcome.seconds(processorTime(scene).minus(before)));
-        });
+            scene.milestone(began, SERVED, () -> scene.hasAnswerSince(began));
+            scene.note("processor time", Figure.of(processorTime(scene).minus(before)));
+        }).aiming(EventGoal.of("served within 2 s", ours -> ours.figure(SERVED).value() <= 2));
     }
 
     /** The resources stay, so this must be the last event of its lane. */
@@ -43,15 +46,16 @@ final class StartEvents {
             }
             var began = System.nanoTime();
             NodeScript.runBundled(scene.serving(), "many-agents.sh", Integer.toString(MANY));
-            scene.note("the agents alone take", since(began));
+            scene.note(AGENTS, since(began));
             began = System.nanoTime();
             scene.cluster().load(IntStream.range(0, MANY).mapToObj(number -> "primitive p" + number
                     + " ocf:heartbeat:Dummy params state=" + STATES + "/" + number
                     + " op monitor interval=30min timeout=20s\n").collect(Collectors.joining()));
             scene.cluster().await("all run", LIMIT, () -> running(scene) == MANY);
-            scene.note("all run at", since(began));
+            scene.note(ALL_RUN, since(began));
             scene.cluster().await("the first monitors have run", LIMIT, () -> isSettled(scene));
-        });
+        }).aiming(EventGoal.below("sooner", ALL_RUN, 1), EventGoal.of("1.5 times the agents' time",
+                ours -> ours.figure(ALL_RUN).value() <= 1.5 * ours.figure(AGENTS).value()));
     }
 
     /** Under this load Pacemaker's commands can outlast their limit. */
@@ -69,8 +73,8 @@ final class StartEvents {
                 ChronoUnit.MICROS);
     }
 
-    private static String since(long began) {
-        return EventOutcome.seconds(Duration.ofNanos(System.nanoTime() - began));
+    private static Figure since(long began) {
+        return Figure.of(Duration.ofNanos(System.nanoTime() - began));
     }
 
     private static long running(EventScene scene) throws IOException {
