@@ -30,8 +30,9 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
     /** A node serves at least this far into its fencing, because the fence agent must start. */
     private static final Duration DEVICE_START = Duration.ofMillis(10);
 
-    /** From a deadline until the guardian has woken and removed an address. */
-    private static final Duration GUARDIAN_ACTS = Duration.ofMillis(15);
+    /** From a deadline until an address has gone. */
+    private static final Duration DAEMON_ACTS = Duration.ofMillis(10);
+    private static final Duration GUARDIAN_ACTS = Duration.ofMillis(25);
 
     /** From a kill until the processes have gone, and the monitor that this wakes has begun. */
     static final Duration MONITOR_WAKES = Duration.ofMillis(15);
@@ -66,7 +67,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.
         var lease = timings.lease().minus(timings.heartbeatPeriod().dividedBy(2))
-                .plus(mishap == Mishap.DAEMON ? timings.guarding().plus(GUARDIAN_ACTS) : Duration.ZERO);
+                .plus(mishap == Mishap.DAEMON ? timings.guarding().plus(GUARDIAN_ACTS) : DAEMON_ACTS);
         if (mishap == Mishap.DAEMON) {
             fates = fates.stream()
                     .map(fate -> !fate.isDown() && grace(state, fate, node).compareTo(DAEMON_AWAY) >= 0
