@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The queue of agent jobs. The most urgent job starts first, and among equals the oldest. The jobs of one
@@ -41,8 +42,10 @@ final class JobQueue {
 
     private record Waiting(Kind kind, String resource, Urgency urgency, long number, Runnable job) {}
 
+    private final AtomicInteger queued = new AtomicInteger();
+    /** Guards the fields below. */
+    private final SerialChanges changes = new SerialChanges();
     private int parallel;
-    private int queued;
     private long submitted;
     /** The waiting jobs of each resource that has any, in order. */
     private final Map<String, Deque<Waiting>> lines = new HashMap<>();
@@ -56,11 +59,11 @@ final class JobQueue {
     }
 
     /** Sets the limit per kind. Running jobs continue. */
-    synchronized void allow(int atOnce) {
-        if (atOnce != parallel) {
+    void allow(int atOnce) {
+        changes.apply(() -> {
             parallel = atOnce;
             startWhatMay();
-        }
+        });
     }
 
     /** Queues a job of usual urgency. Returns false if the queue is full. */
@@ -69,11 +72,15 @@ final class JobQueue {
     }
 
     /** Queues a job. Returns false if the queue is full. */
-    synchronized boolean submit(Kind kind, String resource, Urgency urgency, Runnable job) {
-        if (queued >= LONGEST) {
+    boolean submit(Kind kind, String resource, Urgency urgency, Runnable job) {
+        if (queued.getAndUpdate(count -> Math.min(count + 1, LONGEST)) == LONGEST) {
             return false;
         }
-        queued++;
+        changes.apply(() -> add(kind, resource, urgency, job));
+        return true;
+    }
+
+    private void add(Kind kind, String resource, Urgency urgency, Runnable job) {
         var line = lines.computeIfAbsent(resource, _ -> new ArrayDeque<>());
         if (!line.isEmpty() && urgency.compareTo(line.getFirst().urgency()) < 0) {
             next(line.getFirst().kind()).remove(line.getFirst());
@@ -81,7 +88,6 @@ final class JobQueue {
         line.add(new Waiting(kind, resource, urgency, submitted++, job));
         offer(resource);
         startWhatMay();
-        return true;
     }
 
     /** Lets the resource's first job compete for a place, as urgently as any job that waits behind it. */
@@ -122,7 +128,7 @@ final class JobQueue {
             line.removeFirst();
             return line.isEmpty() ? null : line;
         });
-        queued--;
+        queued.decrementAndGet();
         busy.add(waiting.resource());
         running.merge(waiting.kind(), 1, Integer::sum);
         Thread.ofVirtual().name("agent-" + waiting.resource()).start(() -> perform(waiting));
@@ -132,11 +138,11 @@ final class JobQueue {
         try {
             waiting.job().run();
         } finally {
-            end(waiting);
+            changes.apply(() -> end(waiting));
         }
     }
 
-    private synchronized void end(Waiting waiting) {
+    private void end(Waiting waiting) {
         busy.remove(waiting.resource());
         running.merge(waiting.kind(), -1, Integer::sum);
         offer(waiting.resource());

@@ -33,12 +33,14 @@ final class LinkSockets implements AutoCloseable {
     }
 
     private final Selector selector;
+    private final WakeRelay relay;
     private final List<DatagramChannel> channels;
     private final ByteBuffer incoming = ByteBuffer.allocate(Wire.LONGEST + 1);
     private volatile long mutedUntil = System.nanoTime();
 
     private LinkSockets(Selector selector, List<DatagramChannel> channels) {
         this.selector = selector;
+        this.relay = new WakeRelay(selector::wakeup);
         this.channels = channels;
     }
 
@@ -89,7 +91,7 @@ final class LinkSockets implements AutoCloseable {
     }
 
     void wakeUp() {
-        selector.wakeup();
+        relay.ask();
     }
 
     /** Waits for a datagram, a wake-up or the timeout. */
@@ -148,6 +150,7 @@ final class LinkSockets implements AutoCloseable {
 
     @Override
     public void close() {
+        relay.close();
         try {
             for (var channel : channels) {
                 channel.close();
