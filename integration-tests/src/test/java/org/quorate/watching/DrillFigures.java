@@ -14,6 +14,10 @@ import org.quorate.crmsh.lab.Output;
 /** The drills of one example beside their forecasts, as rows in target/watching. Not thread-safe. */
 public final class DrillFigures {
 
+    /** Short outages vary by a factor of two or more, so their median needs more runs. */
+    private static final long SHORT_MS = 200;
+    private static final int RUNS_IF_SHORT = 11;
+
     private final String example;
     private final List<String> rows = new ArrayList<>();
 
@@ -32,7 +36,7 @@ public final class DrillFigures {
     public void measure(String mishap, int runs, OneDrill drill) throws IOException {
         var forecasts = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
-        for (int run = 0; run < runs; run++) {
+        for (int run = 0; run < runs || (run < RUNS_IF_SHORT && median(outages) < SHORT_MS); run++) {
             var output = drill.run();
             assertThat(output.exit()).as("%s, %s: %s", example, mishap, output.text()).isZero();
             var report = JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));

@@ -20,9 +20,6 @@ import org.quorate.crmsh.lab.Output;
 class DrillsTrial {
 
     private static final int RUNS = 5;
-
-    /** Outages of about 0.1 s vary by a factor of two, so their median needs more runs. */
-    private static final Map<String, Integer> MORE_RUNS = Map.of("service", 11, "daemon", 9);
     private static final String DEVICES = """
             primitive ipmi stonith:fence_lab params pcmk_host_list=n1,n2,n3
             primitive pdu stonith:fence_lab params pcmk_host_list=n1,n2,n3
@@ -89,8 +86,7 @@ class DrillsTrial {
 
             var figures = new DrillFigures(example);
             for (var mishap : List.of("service", "silence", "daemon", "fence")) {
-                figures.measure(mishap, MORE_RUNS.getOrDefault(mishap, RUNS),
-                        () -> drill(cluster, token, mishap, entrance));
+                figures.measure(mishap, RUNS, () -> drill(cluster, token, mishap, entrance));
             }
 
             assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(RUNS);
