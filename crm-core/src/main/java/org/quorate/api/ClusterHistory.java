@@ -36,6 +36,9 @@ public interface ClusterHistory {
      */
     Optional<Duration> lastDuration(Work work);
 
+    /** How soon the cluster has lately acted on a lost node. Does not wait. */
+    Optional<Duration> reaction();
+
     /** The recent failovers. Does not wait. */
     Failovers.Tally failovers();
 

@@ -150,6 +150,11 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
     }
 
     @Override
+    public Optional<Duration> reaction() {
+        return folder.events.recent().reaction();
+    }
+
+    @Override
     public Failovers.Tally failovers() {
         return folder.events.recent().failovers();
     }

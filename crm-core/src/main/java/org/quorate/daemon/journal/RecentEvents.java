@@ -4,6 +4,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.history.Failovers;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.ActionWords;
+import org.quorate.history.LossReactions;
 import org.quorate.model.Durations;
 import org.quorate.state.Work;
 import java.util.Map;
@@ -21,9 +22,11 @@ final class RecentEvents {
 
     private final Map<String, Duration> durations = new ConcurrentHashMap<>();
     private final Failovers failovers = new Failovers();
+    private final LossReactions reactions = new LossReactions();
 
     synchronized void note(HistoryEvent event) {
         failovers.take(event);
+        reactions.take(event);
         if (durations.size() >= MOST_OPERATIONS) {
             durations.clear();
         }
@@ -37,6 +40,10 @@ final class RecentEvents {
     Optional<Duration> duration(Work work) {
         var subject = work instanceof Work.Fence fence ? Optional.of(fence.device()) : work.subject();
         return subject.map(id -> durations.get(ActionWords.verb(work) + " " + id));
+    }
+
+    synchronized Optional<Duration> reaction() {
+        return reactions.usual();
     }
 
     synchronized Failovers.Tally failovers() {

@@ -40,18 +40,29 @@ public final class Survival {
     private final Instant now;
     private final List<Voter> atSetUp;
     private final Function<Work, Optional<Duration>> recorded;
+    private final Duration reaction;
     private final Map<Damage, List<Fate>> played = new HashMap<>();
 
     /** What some losses come to. Nodes that reach no majority are as good as lost. */
     private record Damage(SortedSet<NodeName> lost, Set<ResourceId> devices, boolean isSplit) {}
 
-    /** @param recorded how long an action took when it last succeeded */
-    public Survival(ClusterState state, Instant now, List<Voter> atSetUp,
+    /** For a cluster that has lost no node yet. */
+    Survival(ClusterState state, Instant now, List<Voter> atSetUp,
             Function<Work, Optional<Duration>> recorded) {
+        this(state, now, atSetUp, recorded, Optional.empty());
+    }
+
+    /**
+     * @param recorded how long an action took when it last succeeded
+     * @param reaction how soon the cluster has lately acted on a lost node
+     */
+    public Survival(ClusterState state, Instant now, List<Voter> atSetUp,
+            Function<Work, Optional<Duration>> recorded, Optional<Duration> reaction) {
         this.state = state;
         this.now = now;
         this.atSetUp = atSetUp;
         this.recorded = recorded;
+        this.reaction = reaction.orElse(Timeline.REACTION);
     }
 
     private List<NodeName> members() {
@@ -130,7 +141,7 @@ public final class Survival {
         }
         suppositions.play(changes);
         var timeline = new Timeline(state, recorded).of(rehearsal,
-                Owners.timings(state.configuration()).failureDetection().plus(Timeline.REACTION),
+                Owners.timings(state.configuration()).failureDetection().plus(reaction),
                 work -> takeoverWait(work, damage.lost()));
         return Fate.of(state, rehearsal, timeline,
                 service -> !suppositions.lacksQuorum()
