@@ -61,8 +61,10 @@ final class JobQueue {
     /** Sets the limit per kind. Running jobs continue. */
     void allow(int atOnce) {
         changes.apply(() -> {
-            parallel = atOnce;
-            startWhatMay();
+            if (atOnce != parallel) {
+                parallel = atOnce;
+                startWhatMay();
+            }
         });
     }
 

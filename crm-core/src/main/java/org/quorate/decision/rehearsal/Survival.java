@@ -46,12 +46,6 @@ public final class Survival {
     /** What some losses come to. Nodes that reach no majority are as good as lost. */
     private record Damage(SortedSet<NodeName> lost, Set<ResourceId> devices, boolean isSplit) {}
 
-    /** For a cluster that has lost no node yet. */
-    Survival(ClusterState state, Instant now, List<Voter> atSetUp,
-            Function<Work, Optional<Duration>> recorded) {
-        this(state, now, atSetUp, recorded, Optional.empty());
-    }
-
     /**
      * @param recorded how long an action took when it last succeeded
      * @param reaction how soon the cluster has lately acted on a lost node

@@ -161,8 +161,7 @@ class RehearsalTest {
     }
 
     private static List<Boolean> staysDown(ClusterState state, Loss... losses) {
-        return new Survival(state, NOON, voters(state.nodes().size()), _ -> Optional.empty())
-                .after(List.of(losses)).stream()
+        return untimed(state, NOON).after(List.of(losses)).stream()
                 .filter(fate -> fate.service().equals(DISK.id())).map(Fate::isDown).toList();
     }
 
@@ -200,16 +199,19 @@ class RehearsalTest {
         rehearsal.apply(new Command.EditConfiguration("edit", NOON, Story.ORIGIN, "", -1,
                 CrmLanguage.parse(configuration, AgentKnowledge.NONE).edits()));
         rehearsal.settle();
-        return new Survival(rehearsal.state(), NOON, voters(3), _ -> Optional.of(Duration.ofSeconds(1)));
+        return new Survival(rehearsal.state(), NOON, voters(3), _ -> Optional.of(Duration.ofSeconds(1)),
+                Optional.empty());
+    }
+
+    private static Survival untimed(ClusterState state, Instant at) {
+        return new Survival(state, at, voters(state.nodes().size()), _ -> Optional.empty(), Optional.empty());
     }
 
     @Test
     void anAtLeastOneServiceServesOnWhileItsNodeIsSilent() {
         var state = survivalOf("primitive web ocf:quorate:Dummy meta exclusivity=at-least-one\n"
                 + "location home web 10: n1").state();
-        var survival = new Survival(started(state, "n1", NOON.plusSeconds(60), Duration.ofSeconds(1)), NOON,
-                voters(3),
-                _ -> Optional.empty());
+        var survival = untimed(started(state, "n1", NOON.plusSeconds(60), Duration.ofSeconds(1)), NOON);
 
         var forecast = DrillForecast.ofNode(survival, Mishap.SILENCE, n("n1"));
 
@@ -225,7 +227,7 @@ class RehearsalTest {
                 .state();
         state = started(state, "n1", NOON.plusSeconds(1), Duration.ofSeconds(9));
         state = started(state, "n3", NOON.plusSeconds(2), Duration.ofSeconds(3));
-        var survival = new Survival(state, NOON.plusSeconds(3), voters(3), _ -> Optional.empty());
+        var survival = untimed(state, NOON.plusSeconds(3));
 
         var outages = DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages();
 
@@ -238,10 +240,9 @@ class RehearsalTest {
         var state = survivalOf("primitive web ocf:heartbeat:mysql op monitor interval=1s\n"
                 + "primitive ip ocf:quorate:Dummy\nlocation at all inf: n2\ngroup all " + members).state();
         state = started(state, "n2", NOON.plusSeconds(1), Duration.ofSeconds(8));
-        var survival = new Survival(state, NOON.plusSeconds(9), voters(3), _ -> Optional.empty());
 
-        assertThat(DrillForecast.ofService(survival, r("web"), n("n2")).orElseThrow().outages())
-                .containsEntry(r("all"), NOTICED.plusSeconds(seconds));
+        assertThat(DrillForecast.ofService(untimed(state, NOON.plusSeconds(9)), r("web"), n("n2"))
+                .orElseThrow().outages()).containsEntry(r("all"), NOTICED.plusSeconds(seconds));
     }
 
     private static ClusterState started(ClusterState state, String node, Instant at, Duration took) {
@@ -254,7 +255,7 @@ class RehearsalTest {
 
     @Test
     void aKilledDaemonInterruptsADiskOnlyIfItComesBackLate() {
-        var survival = new Survival(running(3, DISK, DEVICE), NOON, voters(3), _ -> Optional.empty());
+        var survival = untimed(running(3, DISK, DEVICE), NOON);
 
         var forecast = DrillForecast.ofNode(survival, Mishap.DAEMON, n("n1"));
 
@@ -266,7 +267,7 @@ class RehearsalTest {
     void stepsWithinOneNodeCostOnlyTheirAgentsTime() {
         var survival = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
                 + "primitive more ocf:quorate:Dummy\ngroup both web more\nlocation here both inf: n2");
-        var instant = new Survival(survival.state(), NOON, voters(3), _ -> Optional.empty());
+        var instant = untimed(survival.state(), NOON);
 
         var outages = DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages();
 
