@@ -82,15 +82,21 @@ final class LeaderChanges {
      * above that term. The next candidate has not heard of it, and would fail in the same way.
      */
     void stand(NodeName silentLeader, long term, BooleanSupplier isRivalUnderWay) {
-        var info = division.getInfo();
-        long askedIn = info.getCurrentTerm();
+        long askedIn = term();
         awaitOpenElections(isRivalUnderWay);
-        if (info.getCurrentTerm() != askedIn || !becomeCandidate(silentLeader, term)) {
+        if (term() != askedIn || !becomeCandidate(silentLeader, term)) {
             return;
         }
         awaitOpenElections(isRivalUnderWay);
-        if (info.getCurrentTerm() > askedIn + 1 && !isRivalUnderWay.getAsBoolean()) {
+        if (term() > askedIn + 1 && !isRivalUnderWay.getAsBoolean()) {
             var _ = becomeCandidate(self, 0);
+        }
+    }
+
+    /** A candidate that has lost becomes a follower before it takes the higher term, both under this lock. */
+    private long term() {
+        synchronized (division) {
+            return division.getInfo().getCurrentTerm();
         }
     }
 

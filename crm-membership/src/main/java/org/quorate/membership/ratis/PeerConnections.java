@@ -1,94 +1,174 @@
 package org.quorate.membership.ratis;
 
-import org.apache.ratis.protocol.RaftPeer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.ReadIndexReplyProto;
-import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.ProtoUtils;
-import org.quorate.membership.NodeName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.IOUtils;
+import org.jspecify.annotations.Nullable;
+import org.quorate.membership.HostPort;
+import org.quorate.membership.grpc.GrpcClient;
+import org.quorate.membership.grpc.GrpcServer;
 
-/** Keeps the connections to the other voters ready for an election. */
-final class PeerConnections {
+/** A replica's port, and its one connection to each other replica. Thread-safe. */
+final class PeerConnections implements RaftServerRpc {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
+    /** The follower answers a snapshot's last chunk only when the whole of it is on its disk. */
+    private static final Duration CHUNK_LIMIT = Duration.ofSeconds(20);
 
     private final RaftServer server;
-    private final RaftServer.Division division;
-    private final RaftPeers peers;
-    private final Submitter submitter;
+    private final PeerTransport.Endpoint endpoint;
+    private final Duration requestLimit;
+    private final Map<RaftPeerId, GrpcClient> clients = new ConcurrentHashMap<>();
+    private volatile @Nullable GrpcServer port;
 
-    PeerConnections(RaftServer server, RaftServer.Division division, RaftPeers peers, Submitter submitter) {
+    PeerConnections(RaftServer server, PeerTransport.Endpoint endpoint) {
         this.server = server;
-        this.division = division;
-        this.peers = peers;
-        this.submitter = submitter;
+        this.endpoint = endpoint;
+        requestLimit = Duration.ofMillis(
+                RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
+                        .toLong(TimeUnit.MILLISECONDS));
     }
 
-    /**
-     * Opens the connections to the leader and the other voters in advance. A first TLS connection takes
-     * longer than the rest of an election.
-     */
-    void warm() {
-        var leader = division.getInfo().getLeaderId();
-        if (leader != null) {
-            submitter.warm(leader);
-        }
-        for (var peer : peers.known()) {
-            if (!peer.getId().equals(server.getId())) {
-                warm(peer.getId());
-            }
+    static PeerConnections of(RaftServer server) {
+        return (PeerConnections) server.getServerRpc();
+    }
+
+    @Override
+    public void start() throws IOException {
+        var requests = new PeerRequests(server);
+        port = GrpcServer.listen(endpoint.listen(), endpoint.tls(),
+                shown -> requests.behind(endpoint.gates().apply(shown)));
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return new InetSocketAddress(endpoint.listen().host(), endpoint.listen().port());
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return server.getRpcType();
+    }
+
+    /** A peer keeps its first address. One that moves gets a new id. */
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        for (var peer : peers) {
+            clients.computeIfAbsent(peer.getId(),
+                    _ -> new GrpcClient(HostPort.parse(peer.getAddress()), endpoint.tls()));
         }
     }
 
-    /** Sends a request that a follower answers at once with "not the leader". */
-    private void warm(RaftPeerId peer) {
-        var request = RaftRpcRequestProto.newBuilder().setRequestorId(server.getId().toByteString())
-                .setReplyId(peer.toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(division.getMemberId().getGroupId()));
+    /** Connects in advance. A first TLS connection takes longer than the rest of an election. */
+    void warm(RaftPeerId peer) {
+        client(peer).ifPresent(GrpcClient::connect);
+    }
+
+    /** After an outage TCP waits about as long again before it retransmits. A new connection works at once. */
+    void reconnect(RaftPeerId peer) {
+        client(peer).ifPresent(GrpcClient::disconnect);
+    }
+
+    @Override
+    public void handleException(RaftPeerId peer, Exception failure, boolean shouldReconnect) {
+        if (shouldReconnect) {
+            reconnect(peer);
+        }
+    }
+
+    private Optional<GrpcClient> client(RaftPeerId peer) {
+        return peer.equals(server.getId()) ? Optional.empty() : Optional.ofNullable(clients.get(peer));
+    }
+
+    /** The caller must cancel a reply that does not come. */
+    CompletableFuture<byte[]> send(RaftMethod method, RaftRpcRequestProto header, MessageLite request) {
+        var peer = RaftPeerId.valueOf(header.getReplyId());
+        return client(peer).map(client -> client.call(method.grpc(), request.toByteArray()))
+                .orElseGet(() -> CompletableFuture
+                        .failedFuture(new IOException(peer + " has no known address")));
+    }
+
+    static byte[] await(CompletableFuture<byte[]> reply, Duration limit) throws IOException {
         try {
-            var _ = server.getServerRpc().async()
-                    .readIndexAsync(ReadIndexRequestProto.newBuilder().setServerRequest(request).build())
-                    .exceptionally(_ -> ReadIndexReplyProto.getDefaultInstance());
-        } catch (IOException | RuntimeException e) {
-            LOG.debug("no connection to {}: {}", peer, e.getMessage());
-        }
-    }
-
-    /**
-     * After an outage TCP waits about as long again before it retransmits, and gRPC up to two minutes before
-     * it connects. New connections work at once.
-     */
-    void reconnect(NodeName node) {
-        peers.idOf(node).ifPresent(this::drop);
-    }
-
-    /**
-     * Ratis would wait 6 s for its connections to a dead peer to drain. A pair cannot shoot until it has
-     * closed.
-     */
-    void closeServer() throws IOException {
-        division.close();
-        peers.known().stream().map(RaftPeer::getId).filter(peer -> !peer.equals(server.getId()))
-                .forEach(this::drop);
-        server.close();
-    }
-
-    private void drop(RaftPeerId peer) {
-        var outage = new IOException("the connections to " + peer + " are dropped");
-        // Ratis waits 3 s for each old connection to drain, unless the thread is interrupted.
-        Thread.currentThread().interrupt();
-        try {
-            server.getServerRpc().handleException(peer, outage, true);
-            submitter.reconnect(peer, outage);
-        } catch (RuntimeException e) {
-            LOG.debug("connections to {} not replaced: {}", peer, e.toString());
+            return reply.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw IOUtils.toIOException(e);
+        } catch (TimeoutException e) {
+            throw new IOException("the peer has not answered in time", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw IOUtils.toInterruptedIOException("the reply is no longer needed", e);
         } finally {
-            var _ = Thread.interrupted();
+            reply.cancel(false);
+        }
+    }
+
+    /** Blocks until the leader has applied or refused the entry. */
+    RaftClientReply submit(RaftClientRequest entry) throws IOException {
+        var request = ClientProtoUtils.toRaftClientRequestProto(entry);
+        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto
+                .parseFrom(await(send(RaftMethod.SUBMIT, request.getRpcRequest(), request), requestLimit)));
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        return RequestVoteReplyProto
+                .parseFrom(await(send(RaftMethod.VOTE, request.getServerRequest(), request), requestLimit));
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return StartLeaderElectionReplyProto
+                .parseFrom(await(send(RaftMethod.STAND, request.getServerRequest(), request), requestLimit));
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        return AppendEntriesReplyProto
+                .parseFrom(await(send(RaftMethod.APPEND, request.getServerRequest(), request), requestLimit));
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        return InstallSnapshotReplyProto.parseFrom(
+                await(send(RaftMethod.SNAPSHOT, request.getServerRequest(), request), CHUNK_LIMIT));
+    }
+
+    @Override
+    public void close() throws IOException {
+        clients.values().forEach(GrpcClient::close);
+        var open = port;
+        if (open != null) {
+            open.close();
         }
     }
 }

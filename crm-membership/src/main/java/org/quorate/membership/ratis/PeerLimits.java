@@ -47,11 +47,6 @@ final class PeerLimits {
                                 : ObjectInputFilter.Status.REJECTED;
     }
 
-    /** Each voter administers only its own replica. Ratis would delete its folder when asked. */
-    static boolean isAdministration(String method) {
-        return method.contains("AdminProtocolService");
-    }
-
     /** Ratis would write a snapshot's file wherever the leader says. */
     static Optional<String> strayFile(Object message) {
         return message instanceof InstallSnapshotRequestProto request && request.hasSnapshotChunk()

@@ -1,22 +1,26 @@
 package org.quorate.membership.ratis;
 
 import java.net.Socket;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.setup.CertificateAuthority;
 
 /**
- * Mutual TLS between peers. It uses the JDK's provider, so no native library has to be unpacked. A
+ * Mutual TLS between peers. A
  * certificate signed by the cluster's CA identifies a peer by its node name. The caller checks that the
  * expected node answers at an address. Certificates hold no host names, because those change.
  */
@@ -33,13 +37,18 @@ final class PeerTls {
     record Calls(PeerAddresses peerAddresses, Consumer<String> notice) {}
 
     /** Each handshake uses the keys of its moment. */
-    static GrpcTlsConfig of(NodeKeys keys, Calls calls) {
-        var builder = GrpcTlsConfig.newBuilder();
-        builder.setKeyManager(new PresentKey(keys));
-        builder.setTrustManager(new ClusterCaTrust(keys, calls));
-        builder.setMutualTls(true);
-        builder.setSslProvider(SslProvider.JDK);
-        return builder.build();
+    static Optional<SSLContext> of(NodeKeys keys, Calls calls) {
+        if (!keys.isSecure()) {
+            return Optional.empty();
+        }
+        try {
+            var context = SSLContext.getInstance("TLSv1.3");
+            context.init(new KeyManager[]{new PresentKey(keys)},
+                    new TrustManager[]{new ClusterCaTrust(keys, calls)}, null);
+            return Optional.of(context);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK has no TLS 1.3", e);
+        }
     }
 
     /**
@@ -108,7 +117,8 @@ final class PeerTls {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
                 throws CertificateException {
-            checked(chain, () -> {});
+            var session = ((SSLSocket) socket).getHandshakeSession();
+            checked(chain, () -> isWhoWasCalled(chain[0], session.getPeerHost(), session.getPeerPort()));
         }
 
         @Override

@@ -11,11 +11,7 @@ final class RaftOptions {
     private static final String ENTRY_LIMIT = "1280KB";
     private static final String WRITE_BUFFER = "1536KB";
 
-    /** With the limit on chunks in flight, a snapshot transfer of any size uses 2 MB of heap. */
     private static final String SNAPSHOT_CHUNK = "512KB";
-    private static final String CHUNKS_UNDER_WAY = "4";
-    /** Far above what this version sends: a leader of release a21e810 sends chunks of 16 MB. */
-    private static final String MESSAGE_LIMIT = "17MB";
 
     /** The free disk space that the log needs to start, in bytes. */
     static final long LEAST_FREE = 16 * 1_048_576;
@@ -28,7 +24,7 @@ final class RaftOptions {
      */
     static RaftProperties of(LogSettings settings, Duration requestTimeout) {
         var properties = new RaftProperties();
-        properties.set("raft.rpc.type", MendedGrpc.class.getName());
+        properties.set("raft.rpc.type", PeerTransport.class.getName());
         properties.set("raft.server.storage.dir", settings.raftFolder().toString());
         properties.set("raft.server.removed.groups.dir", settings.dataFolder().resolve("removed").toString());
         properties.set("raft.server.storage.free-space.min", LEAST_FREE + "B");
@@ -45,7 +41,6 @@ final class RaftOptions {
         properties.set("raft.server.rpc.sleep.time", "10s");
         properties.set("raft.server.sleep.deviation.threshold", "10s");
         properties.set("raft.server.retrycache.expirytime", "120s");
-        properties.set("raft.server.log.appender.retry.policy", "1ms,5, 200ms,1000000");
         // The metadata entry announces a commit to followers. Without it they would wait for a heartbeat.
         properties.set("raft.server.log.log-metadata.enabled", "true");
         // With this on, a follower takes a longer batch for the one it is writing, and acknowledges all of
@@ -63,15 +58,7 @@ final class RaftOptions {
         properties.set("raft.server.snapshot.auto.trigger.threshold", Integer.toString(SNAPSHOT_EVERY));
         properties.set("raft.server.snapshot.creation.gap", Integer.toString(SNAPSHOT_EVERY / 2));
         properties.set("raft.server.snapshot.retention.file.num", "2");
-        properties.set("raft.grpc.server.host", settings.listen().host());
-        properties.set("raft.grpc.server.port", Integer.toString(settings.listen().port()));
-        // A second connection for heartbeats would have to be opened in the middle of a failover.
-        properties.set("raft.grpc.server.heartbeat.channel", "false");
-        properties.set("raft.grpc.message.size.max", MESSAGE_LIMIT);
         properties.set("raft.server.log.appender.snapshot.chunk.size.max", SNAPSHOT_CHUNK);
-        properties.set("raft.grpc.server.install_snapshot.request.element-limit", CHUNKS_UNDER_WAY);
-        properties.set("raft.grpc.server.install_snapshot.request.timeout", "5s");
-        properties.set("raft.client.rpc.request.timeout", requestTimeout.toMillis() + "ms");
         return properties;
     }
 

@@ -1,6 +1,5 @@
 package org.quorate.membership.ratis;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -10,9 +9,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -25,7 +21,6 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.heartbeat.LogControl;
-import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.setup.VoterMarker;
 import org.slf4j.Logger;
@@ -44,7 +39,6 @@ public final class RatisAgreedLog implements LogControl {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final LogEndReader end;
-    private final RaftClient client;
     private final RatisStateMachine machine;
     private final Submitter submitter;
     private final RaftPeers peers;
@@ -54,21 +48,20 @@ public final class RatisAgreedLog implements LogControl {
     private final Started started;
     private volatile boolean closing;
 
-    private RatisAgreedLog(VoterMarker marker, RaftServer server, RaftClient client,
+    private RatisAgreedLog(VoterMarker marker, RaftServer server, ClientId client,
             Started started) throws IOException {
         this.marker = marker;
         this.server = server;
-        this.client = client;
         this.machine = started.machine();
         this.started = started;
         this.group = RaftGroupId.valueOf(marker.cluster());
         this.division = server.getDivision(group);
         this.end = new LogEndReader(division.getRaftLog());
-        this.peers = new RaftPeers(marker, server, division, client.getId(), adminCalls::getAndIncrement);
-        this.leaderChanges = new LeaderChanges(marker, server, peers, client.getId(),
+        this.peers = new RaftPeers(marker, server, division, client, adminCalls::getAndIncrement);
+        this.leaderChanges = new LeaderChanges(marker, server, peers, client,
                 adminCalls::getAndIncrement);
-        this.submitter = new Submitter(server, machine, client.getClientRpc(), client.getId(), group);
-        this.connections = new PeerConnections(server, division, peers, submitter);
+        this.submitter = new Submitter(server, machine, client, group);
+        this.connections = PeerConnections.of(server);
         machine.setPeerCheck(peers::hasSelf);
     }
 
@@ -81,7 +74,7 @@ public final class RatisAgreedLog implements LogControl {
         var marker = stored.marker();
         StoredLog.checkPort(settings);
         var peerAddresses = new PeerAddresses(settings.peers());
-        var parameters = parameters(state.keys(), new PeerTls.Calls(peerAddresses, listener::notice));
+        var tls = PeerTls.of(state.keys(), new PeerTls.Calls(peerAddresses, listener::notice));
         var limits = new PeerLimits(state);
         var warrant = WarrantFile.read(settings.dataFolder());
         var isAlone = new AtomicReference<BooleanSupplier>(warrant::isPresent);
@@ -90,7 +83,6 @@ public final class RatisAgreedLog implements LogControl {
                 peer -> isAlone.get().getAsBoolean()
                         || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)),
                 state.keys(), limits);
-        var replies = new DurableReplies();
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
@@ -103,24 +95,20 @@ public final class RatisAgreedLog implements LogControl {
             var mark = AppliedMark.open(settings.dataFolder(), marked);
             var machine = new RatisStateMachine(state, listener,
                     new RatisStateMachine.Life(clientId, token, mark, from, warrant));
-            GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder
-                    .intercept(new OrderlyRequests(machine::isClosing)).intercept(filter).intercept(replies));
+            var parameters = new PeerTransport.Endpoint(settings.listen(), tls,
+                    shown -> filter.gate(shown, machine::isClosing)).asParameters();
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
                     .setProperties(properties).setParameters(parameters)
                     .setStateMachineRegistry(_ -> machine).setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
-            replies.follow(division);
             limits.follow(division);
             LeanStart.startOrClose(server, division, machine::expectClose);
             if (marker.log() != VoterMarker.Log.FORMATTED) {
                 marker.formatted().write(settings.dataFolder());
             }
-            var client = RaftClient.newBuilder().setClientId(clientId)
-                    .setRaftGroup(RaftPeers.atSetUp(settings, marker))
-                    .setProperties(properties).setParameters(parameters).build();
-            var log = new RatisAgreedLog(marker, server, client,
+            var log = new RatisAgreedLog(marker, server, clientId,
                     new Started(machine, listener, token, rival));
             peerAddresses.knownBy(log.peers::known);
             isAlone.set(() -> warrant.isPresent() && log.replicas().equals(Set.of(settings.self())));
@@ -129,14 +117,6 @@ public final class RatisAgreedLog implements LogControl {
         } catch (IOException | RuntimeException e) {
             throw StoredLog.explain(e, settings, marker);
         }
-    }
-
-    private static Parameters parameters(NodeKeys keys, PeerTls.Calls calls) {
-        var parameters = new Parameters();
-        if (keys.isSecure()) {
-            GrpcConfigKeys.TLS.setConf(parameters, PeerTls.of(keys, calls));
-        }
-        return parameters;
     }
 
     /** The command of a pending warrant comes first, and then the token. */
@@ -215,12 +195,12 @@ public final class RatisAgreedLog implements LogControl {
 
     /** Opens the connections to the leader and the other voters in advance. */
     public void warm() {
-        connections.warm();
+        peers.known().forEach(peer -> connections.warm(peer.getId()));
     }
 
     @Override
     public void reconnect(NodeName node) {
-        connections.reconnect(node);
+        peers.idOf(node).ifPresent(connections::reconnect);
     }
 
     @Override
@@ -266,11 +246,9 @@ public final class RatisAgreedLog implements LogControl {
         closing = true;
         machine.expectClose();
         submitter.close();
-        // Close in the background: the client waits up to 3 s for replies that are no longer needed.
-        Thread.ofVirtual().start(() -> close(client));
         // A stalled disk blocks the server for ever. The node must still fall silent and exit.
         try {
-            return Thread.ofPlatform().name("log-close").daemon().start(() -> close(connections::closeServer))
+            return Thread.ofPlatform().name("log-close").daemon().start(this::closeServer)
                     .join(CLOSE_LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -278,9 +256,9 @@ public final class RatisAgreedLog implements LogControl {
         }
     }
 
-    private static void close(Closeable part) {
+    private void closeServer() {
         try {
-            part.close();
+            server.close();
         } catch (IOException e) {
             LOG.warn("the log was not closed cleanly: {}", e.getMessage());
         }

@@ -2,23 +2,15 @@ package org.quorate.membership.ratis;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.keys.Credentials;
 import org.quorate.membership.keys.NodeKeys;
@@ -30,7 +22,7 @@ import org.quorate.membership.setup.VoterMarker;
  * under its old number would receive entries and count as the new voter expected at its address. Those
  * entries would be lost when the real new voter starts with an empty log.
  */
-final class RequestFilter implements ServerInterceptor {
+final class RequestFilter {
 
     private final ByteString own;
     private final VoteGuard voteGuard;
@@ -49,43 +41,20 @@ final class RequestFilter implements ServerInterceptor {
         this.voteGuard = voteGuard;
     }
 
-    @Override
-    public <A, B> ServerCall.Listener<A> interceptCall(ServerCall<A, B> call, Metadata headers,
-            ServerCallHandler<A, B> next) {
-        if (PeerLimits.isAdministration(call.getMethodDescriptor().getFullMethodName())) {
-            call.close(Status.PERMISSION_DENIED, new Metadata());
-            return new ServerCall.Listener<>() {};
-        }
-        return new SimpleForwardingServerCallListener<A>(next.startCall(call, headers)) {
+    /** @param shown the certificates of a connection's other side; none without TLS */
+    PeerTransport.Gate gate(List<X509Certificate> shown, BooleanSupplier isClosing) {
+        var caller = new Caller(shown);
+        return message -> isForAnother(message)
+                ? Optional.of("another voter is at this address: " + own.toStringUtf8())
+                : caller.refusal(message).or(() -> PeerLimits.strayFile(message)).or(() -> shutOut(message))
+                        .or(() -> voteGuard.refusal(message)).or(() -> tooLate(message, isClosing));
+    }
 
-            private final Caller caller = new Caller(certificates(call));
-            private boolean refused;
-
-            @Override
-            public void onMessage(A message) {
-                if (refused) {
-                    return;
-                }
-                var why = isForAnother(message)
-                        ? Optional.of("another voter is at this address: " + own.toStringUtf8())
-                        : caller.refusal(message).or(() -> PeerLimits.strayFile(message))
-                                .or(() -> shutOut(message))
-                                .or(() -> voteGuard.refusal(message));
-                if (why.isPresent()) {
-                    refused = true;
-                    call.close(Status.FAILED_PRECONDITION.withDescription(why.get()), new Metadata());
-                } else {
-                    super.onMessage(message);
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
+    /** A server that is closing would log each of the leader's requests as an error. */
+    static Optional<String> tooLate(Object message, BooleanSupplier isClosing) {
+        return (message instanceof AppendEntriesRequestProto
+                || message instanceof InstallSnapshotRequestProto)
+                && isClosing.getAsBoolean() ? Optional.of("this voter is closing") : Optional.empty();
     }
 
     /** Ratis would order a peer that is out to shut down, or follow it if it leads in a later term. */
@@ -108,19 +77,7 @@ final class RequestFilter implements ServerInterceptor {
         };
     }
 
-    /** What the connection's other side has shown; nothing without TLS. */
-    private static List<X509Certificate> certificates(ServerCall<?, ?> call) {
-        var session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
-        try {
-            return session == null
-                    ? List.of()
-                    : Arrays.stream(session.getPeerCertificates()).map(X509Certificate.class::cast).toList();
-        } catch (SSLPeerUnverifiedException e) {
-            return List.of();
-        }
-    }
-
-    /** The other side of one call. A connection can outlast the keys that it was made with. */
+    /** The other side of a connection, which can outlast the keys that it was made with. */
     private final class Caller {
 
         private final List<X509Certificate> shown;

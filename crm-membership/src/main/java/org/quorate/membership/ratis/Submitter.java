@@ -5,25 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.client.RaftClientRpc;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.protocol.exceptions.TimeoutIOException;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +29,7 @@ import org.quorate.membership.Submission;
  * prevents a call from being applied twice.
  *
  * <p>Ratis is called on separate threads, so that the caller never blocks. Its server hands each request to
- * another thread and waits for it; closing a connection blocks too.
+ * another thread and waits for it.
  */
 final class Submitter implements AutoCloseable {
 
@@ -47,7 +41,6 @@ final class Submitter implements AutoCloseable {
 
     private final RaftServer server;
     private final RatisStateMachine machine;
-    private final RaftClientRpc remote;
     private final ClientId client;
     private final RaftGroupId group;
     private final AtomicLong nextCall = new AtomicLong(1);
@@ -55,11 +48,9 @@ final class Submitter implements AutoCloseable {
     private final AtomicBoolean retryScheduled = new AtomicBoolean();
     private final ScheduledThreadPoolExecutor timer;
 
-    Submitter(RaftServer server, RatisStateMachine machine, RaftClientRpc remote, ClientId client,
-            RaftGroupId group) {
+    Submitter(RaftServer server, RatisStateMachine machine, ClientId client, RaftGroupId group) {
         this.server = server;
         this.machine = machine;
-        this.remote = remote;
         this.client = client;
         this.group = group;
         this.timer = new ScheduledThreadPoolExecutor(1,
@@ -174,17 +165,15 @@ final class Submitter implements AutoCloseable {
         // A remote leader may accept the entry as soon as it is sent. The local one reports when it does.
         call.mayBeInLog |= !local;
         try {
-            learnAddress(leader);
             var reply = local
                     ? server.submitClientRequestAsync(request)
-                    : remote.sendRequestAsyncUnordered(request);
+                    : CompletableFuture.completedFuture(PeerConnections.of(server).submit(request));
             var _ = reply.whenComplete((answer, failure) -> {
                 if (answer != null && answer.isSuccess()) {
                     call.result.complete(new Submission.Agreed(answer.getLogIndex(),
                             answer.getMessage().getContent().toByteArray()));
                 } else {
-                    Thread.ofVirtual().name("submit")
-                            .start(() -> refused(call, leader, local, answer, failure));
+                    refused(call, leader, local, answer, failure);
                 }
             });
         } catch (IOException | RuntimeException e) {
@@ -199,54 +188,10 @@ final class Submitter implements AutoCloseable {
         }
         @Nullable
         Throwable why = answer != null && answer.getException() != null ? answer.getException() : failure;
-        if (!local && failure != null && !isTimeout(failure)) {
-            reconnect(leader, failure);
-        }
         call.lastWhy = why == null ? "the leader gave no reason" : String.valueOf(why.getMessage());
         if (leader.equals(call.asked)) {
             call.asked = null;
         }
-    }
-
-    /** Tells the client the peer's address. It does not know voters that were added after its creation. */
-    private void learnAddress(RaftPeerId peer) throws IOException {
-        @Nullable
-        RaftConfiguration configuration = server.getDivision(group).getRaftConf();
-        @Nullable
-        RaftPeer known = configuration == null ? null : configuration.getPeer(peer);
-        if (known != null) {
-            remote.addRaftPeers(known);
-        }
-    }
-
-    /** A timeout needs no reconnect: a slow leader's connection still works and carries other requests. */
-    private static boolean isTimeout(Throwable failure) {
-        var cause = failure instanceof CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
-        return cause instanceof TimeoutException || cause instanceof TimeoutIOException;
-    }
-
-    /** Replaces a failed connection, which would otherwise stay closed. */
-    void reconnect(RaftPeerId peer, Throwable failure) {
-        remote.handleException(peer, failure, true);
-    }
-
-    /** Opens the connection to a new leader in advance. The reply is ignored. */
-    void warm(RaftPeerId leader) {
-        if (leader.equals(server.getId())) {
-            return;
-        }
-        try {
-            learnAddress(leader);
-        } catch (IOException e) {
-            return;
-        }
-        remote.sendRequestAsyncUnordered(
-                RaftClientRequest.newBuilder().setClientId(client).setServerId(leader)
-                        .setGroupId(group).setCallId(nextCall.getAndIncrement()).setMessage(Message.EMPTY)
-                        .setType(RaftClientRequest.staleReadRequestType(0)).build())
-                .exceptionally(_ -> null);
     }
 
     @Override

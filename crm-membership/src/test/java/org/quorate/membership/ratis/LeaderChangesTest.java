@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -76,6 +77,8 @@ class LeaderChangesTest {
         }
         var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker(node).peerId()))
                 .setGroup(RaftPeers.atSetUp(settings, marker(node))).setProperties(properties)
+                .setParameters(new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
+                        _ -> _ -> Optional.empty()).asParameters())
                 .setStateMachine(new BaseStateMachine()).setOption(RaftStorage.StartupOption.FORMAT).build();
         server.start();
         return server;

@@ -6,12 +6,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -97,14 +96,11 @@ class RepeatedAppendTest {
         var self = new NodeName("follower");
         var settings = new LogSettings(self, new TreeMap<>(Map.of(self, address)), data,
                 Timings.DEFAULT);
-        var replies = new DurableReplies();
-        var parameters = new Parameters();
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, _) -> builder.intercept(replies));
-        var server = RaftServer.newBuilder().setServerId(follower.getId()).setGroup(group)
+        var parameters = new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
+                _ -> _ -> Optional.empty()).asParameters();
+        return RaftServer.newBuilder().setServerId(follower.getId()).setGroup(group)
                 .setProperties(RaftOptions.of(settings, Duration.ofSeconds(1))).setParameters(parameters)
                 .setStateMachine(new SlowDisk()).setOption(RaftStorage.StartupOption.FORMAT).build();
-        replies.follow(server.getDivision(group.getGroupId()));
-        return server;
     }
 
     /** Ratis waits for this before it counts an entry as written. */

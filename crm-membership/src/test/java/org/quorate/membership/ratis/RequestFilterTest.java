@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -17,6 +18,14 @@ class RequestFilterTest {
             .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8(
                     VoterMarker.peerId(new UUID(1, 2), new NodeName("n2"), 1))))
             .build();
+
+    @Test
+    void aClosingVoterTakesNoEntriesButStillVotes() {
+        var entries = AppendEntriesRequestProto.getDefaultInstance();
+        assertThat(RequestFilter.tooLate(entries, () -> false)).isEmpty();
+        assertThat(RequestFilter.tooLate(entries, () -> true)).hasValue("this voter is closing");
+        assertThat(RequestFilter.tooLate(FROM_N2, () -> true)).isEmpty();
+    }
 
     @Test
     void aCertificateAuthenticatesOnlyTheNodeThatItNames() {

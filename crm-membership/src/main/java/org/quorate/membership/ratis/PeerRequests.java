@@ -1,0 +1,89 @@
+package org.quorate.membership.ratis;
+
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
+import org.quorate.membership.grpc.GrpcServer;
+
+/** Hands other voters' requests to Ratis. Thread-safe. */
+final class PeerRequests {
+
+    private final RaftServer server;
+
+    PeerRequests(RaftServer server) {
+        this.server = server;
+    }
+
+    GrpcServer.Responder behind(PeerTransport.Gate gate) {
+        return (path, request) -> reply(
+                RaftMethod.at(path).orElseThrow(() -> new IOException("a voter does not offer " + path)),
+                request, gate)
+                .thenApply(MessageLite::toByteArray);
+    }
+
+    private CompletableFuture<? extends MessageLite> reply(RaftMethod method, byte[] request,
+            PeerTransport.Gate gate)
+            throws IOException {
+        return switch (method) {
+            case VOTE -> CompletableFuture.completedFuture(
+                    server.requestVote(admitted(RequestVoteRequestProto.parseFrom(request), gate)));
+            case STAND -> CompletableFuture.completedFuture(
+                    server.startLeaderElection(
+                            admitted(StartLeaderElectionRequestProto.parseFrom(request), gate)));
+            case APPEND -> append(admitted(AppendEntriesRequestProto.parseFrom(request), gate));
+            case SNAPSHOT -> CompletableFuture
+                    .completedFuture(install(InstallSnapshotRequestProto.parseFrom(request), gate));
+            case SUBMIT -> submit(ClientProtoUtils
+                    .toRaftClientRequest(admitted(RaftClientRequestProto.parseFrom(request), gate)))
+                    .thenApply(ClientProtoUtils::toRaftClientReplyProto);
+        };
+    }
+
+    private static <T> T admitted(T request, PeerTransport.Gate gate) throws IOException {
+        var refusal = gate.refusal(request);
+        if (refusal.isPresent()) {
+            throw new IOException(refusal.get());
+        }
+        return request;
+    }
+
+    /** Asks the replica itself. The server would hand the request to another thread, and wait for that. */
+    private CompletableFuture<RaftClientReply> submit(RaftClientRequest request) throws IOException {
+        return ((RaftClientAsynchronousProtocol) server.getDivision(request.getRaftGroupId()))
+                .submitClientRequestAsync(request);
+    }
+
+    /**
+     * Acknowledges only what is on the disk. Ratis acknowledges a repeated entry at once, even if the first copy
+     * is still being written. The leader would count that toward a commit.
+     */
+    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
+            throws IOException {
+        var division = server
+                .getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
+        return server.appendEntriesAsync(request).thenApply(reply -> {
+            long flushed = division.getRaftLog().getFlushIndex();
+            return reply.getMatchIndex() > flushed ? reply.toBuilder().setMatchIndex(flushed).build() : reply;
+        });
+    }
+
+    /** One chunk at a time: two transfers would write raft-meta.conf through the same temporary file. */
+    private synchronized InstallSnapshotReplyProto install(InstallSnapshotRequestProto chunk,
+            PeerTransport.Gate gate)
+            throws IOException {
+        return server.installSnapshot(admitted(chunk, gate));
+    }
+}
