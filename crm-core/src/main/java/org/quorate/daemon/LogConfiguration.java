@@ -1,20 +1,46 @@
 package org.quorate.daemon;
 
-import org.apache.logging.log4j.core.LoggerContext;
+import java.util.function.Consumer;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.core.config.AbstractConfiguration;
 import org.apache.logging.log4j.core.config.ConfigurationSource;
-import org.apache.logging.log4j.core.config.properties.PropertiesConfiguration;
-import org.apache.logging.log4j.core.config.properties.PropertiesConfigurationFactory;
+import org.apache.logging.log4j.core.config.Configurator;
+import org.apache.logging.log4j.core.config.LoggerConfig;
 
-/**
- * Keeps Log4j from looking up the host's name, which waits for DNS and prints an error if it is unknown
- * there. The launcher names this class.
- */
-public final class LogConfiguration extends PropertiesConfigurationFactory {
+/** What the daemon logs. Log4j needs reflection to read a file, which would slow each start. */
+final class LogConfiguration extends AbstractConfiguration {
+
+    private final Consumer<byte[]> lines;
+
+    LogConfiguration(Consumer<byte[]> lines) {
+        super(null, ConfigurationSource.NULL_SOURCE);
+        this.lines = lines;
+        isShutdownHookEnabled = false;
+        // Log4j would look the name up, which waits for DNS and prints an error if it is unknown there.
+        getProperties().put("hostName", "localhost");
+    }
+
+    /** Call this before the first logger is made. An operator's own file takes precedence. */
+    static void install(Consumer<byte[]> lines) {
+        if (System.getProperty("log4j2.configurationFile") == null) {
+            var _ = Configurator.initialize(new LogConfiguration(lines));
+        }
+    }
 
     @Override
-    public PropertiesConfiguration getConfiguration(LoggerContext context, ConfigurationSource source) {
-        var configuration = super.getConfiguration(context, source);
-        configuration.getProperties().put("hostName", "localhost");
-        return configuration;
+    protected void doConfigure() {
+        var appender = new LineAppender(lines);
+        addAppender(appender);
+        getRootLogger().addAppender(appender, null, null);
+        getRootLogger().setLevel(Level.toLevel(System.getProperty("quorate.log"), Level.INFO));
+        // Ratis logs each election step at INFO; operators need only its errors.
+        limit("org.apache.ratis", Level.toLevel(System.getProperty("quorate.log.ratis"), Level.ERROR));
+        // These log stack traces for errors that the daemon reports itself.
+        limit("org.apache.ratis.util.LifeCycle", Level.OFF);
+        limit("org.freedesktop.dbus", Level.OFF);
+    }
+
+    private void limit(String name, Level level) {
+        addLogger(name, new LoggerConfig(name, level, true));
     }
 }

@@ -7,9 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.model.Printable;
@@ -53,7 +54,9 @@ final class LogFile extends OutputStream {
     private final OutputStream console;
     private final boolean isCopied;
     private final boolean isJournal;
-    private final BlockingQueue<Item> queue = new ArrayBlockingQueue<>(MOST_WAITING);
+    /** Neither takes a lock, because real-time threads log too. */
+    private final BlockingQueue<Item> queue = new LinkedTransferQueue<>();
+    private final Semaphore room = new Semaphore(MOST_WAITING);
     private final AtomicLong lost = new AtomicLong();
     private boolean isFailing;
 
@@ -105,14 +108,18 @@ final class LogFile extends OutputStream {
     /** Queues lines. Thread-safe. */
     @Override
     public void write(byte[] bytes, int from, int length) {
-        if (!queue.offer(new Item.Lines(Arrays.copyOfRange(bytes, from, from + length)))) {
+        if (!offer(new Item.Lines(Arrays.copyOfRange(bytes, from, from + length)))) {
             lost.incrementAndGet();
         }
     }
 
     /** Reopens the file by its name, as after rotation. */
     void reopen() {
-        queue.offer(new Item.Reopen());
+        var _ = offer(new Item.Reopen());
+    }
+
+    private boolean offer(Item item) {
+        return room.tryAcquire() && queue.add(item);
     }
 
     /** Waits until all queued lines are written; false if the limit expires first. */
@@ -120,7 +127,7 @@ final class LogFile extends OutputStream {
         var mark = new Item.Mark(new CountDownLatch(1));
         long deadline = System.nanoTime() + limit.toNanos();
         try {
-            return queue.offer(mark, limit.toNanos(), TimeUnit.NANOSECONDS)
+            return room.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS) && queue.add(mark)
                     && mark.reached().await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -131,7 +138,9 @@ final class LogFile extends OutputStream {
     private void run() {
         try {
             while (true) {
-                switch (queue.take()) {
+                var item = queue.take();
+                room.release();
+                switch (item) {
                     case Item.Lines lines -> {
                         long missing = lost.getAndSet(0);
                         if (missing > 0) {

@@ -66,12 +66,21 @@ public final class Quorated {
     }
 
     public static void main(String[] args) {
+        LogConfiguration.install(Quorated::writeLog);
         Thread.setDefaultUncaughtExceptionHandler(Crash::end);
         var status = new Quorated(System.out, System.err).run(List.of(args));
-        LoggerFactory.getILoggerFactory();
         System.out.flush();
         awaitLog();
         Runtime.getRuntime().halt(status);
+    }
+
+    private static void writeLog(byte[] lines) {
+        var log = LOG_FILE.get();
+        if (log == null) {
+            System.out.writeBytes(lines);
+        } else {
+            log.write(lines, 0, lines.length);
+        }
     }
 
     /** Flushes the log, waiting at most {@link #LOG_LIMIT}. */

@@ -36,6 +36,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
+import org.quorate.model.Resource;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
@@ -44,7 +45,7 @@ import org.quorate.state.ConfigurationChange.Origin;
 
 /**
  * The training run for the daemon's ahead-of-time cache ({@code quorated --train FOLDER}). Three nodes on
- * loopback, in one process, run a resource and lose its node. A class that this run does not use is later
+ * loopback, in one process, run a group and lose its node. A class that this run does not use is later
  * loaded slowly from its jar.
  */
 final class Training {
@@ -52,6 +53,7 @@ final class Training {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<NodeName> NODES = List.of(new NodeName("t1"), new NodeName("t2"),
             new NodeName("t3"));
+    private static final ResourceId FIRST = new ResourceId("first");
     private static final ResourceId DUMMY = new ResourceId("dummy");
 
     /** The commands that agents call during a recovery. */
@@ -94,6 +96,7 @@ final class Training {
 
     private void train(Path folder)
             throws IOException, LogStartFailed, InterruptedException, ExecutionException, TimeoutException {
+        readSettings(folder.resolve("read"));
         for (var settings : settings(folder)) {
             sockets.put(settings.node(), settings.folders().socket());
             daemons.put(settings.node(), Daemon.start(settings));
@@ -127,6 +130,16 @@ final class Training {
                 .findFirst();
     }
 
+    private static void readSettings(Path folder) throws IOException {
+        var quorated = new Quorated(System.out, System.err);
+        if (quorated.run(
+                List.of("setup", "--cluster", "training", "--out", folder.toString(), "t=127.0.0.1")) != 0
+                || quorated.run(
+                        List.of("check", "--settings", folder.resolve("t/quorated.conf").toString())) != 0) {
+            throw new IOException("the settings were refused");
+        }
+    }
+
     private static List<DaemonSettings> settings(Path folder) throws IOException, InterruptedException {
         var setup = new ClusterSetup(folder.resolve("cluster"));
         var _ = setup.make(new TreeSet<>(NODES));
@@ -151,7 +164,10 @@ final class Training {
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         var edit = new Command.EditConfiguration(UUID.randomUUID().toString(), Instant.now(),
                 new Origin("train", "train", "train"), "", -1,
-                List.of(new ConfigurationEdit.PutResource(dummy())));
+                List.of(new ConfigurationEdit.PutResource(dummy(FIRST)),
+                        new ConfigurationEdit.PutResource(dummy(DUMMY)),
+                        new ConfigurationEdit.PutResource(new Resource.Group(new ResourceId("group"),
+                                List.of(FIRST, DUMMY), List.of(), List.of()))));
         var answer = daemon.control().submit(edit, LIMIT).toCompletableFuture().get(LIMIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         if (!(answer instanceof Answer.Said)) {
@@ -184,12 +200,12 @@ final class Training {
      * An at-least-one resource, so that no guardian is armed. On a busy machine a guardian would kill this
      * process for a lost lease.
      */
-    private static Primitive dummy() {
+    private static Primitive dummy(ResourceId id) {
         var meta = new TreeMap<String, String>();
         meta.put("exclusivity", "at-least-one");
         var interval = new TreeMap<String, String>();
         interval.put("interval", "1s");
-        return new Primitive(DUMMY, new AgentName("ocf", "quorate", "Dummy"), List.of(),
+        return new Primitive(id, new AgentName("ocf", "quorate", "Dummy"), List.of(),
                 List.of(NvSet.of(meta)),
                 List.of(new Operation("monitor", interval, NvSet.of(new TreeMap<>()))));
     }

@@ -1,23 +1,20 @@
 package org.quorate.executor;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A process in its own session and process group. A child of the JVM is not a group leader, so {@code setsid}
- * does not fork, and pid, group and session are equal. {@link #kill} therefore reaches every descendant that
- * did not detach. A short shell prologue sets the umask, records the process for {@link OrphanAgents}, and
- * executes the command.
+ * A process in its own session and process group, so that a kill reaches every descendant that did not
+ * detach. A short shell prologue sets the umask, records the process for {@link OrphanAgents}, and executes
+ * the command.
  */
 final class AgentProcess {
 
@@ -59,12 +56,12 @@ final class AgentProcess {
         record Cancelled() implements End {}
     }
 
-    private final Process process;
+    private final SessionLeader process;
     private final Path record;
     private final List<AgentOutput> outputs;
     private volatile boolean cancelled;
 
-    private AgentProcess(Process process, Path record, List<AgentOutput> outputs) {
+    private AgentProcess(SessionLeader process, Path record, List<AgentOutput> outputs) {
         this.process = process;
         this.record = record;
         this.outputs = outputs;
@@ -76,19 +73,10 @@ final class AgentProcess {
         for (var output : outAndErr) {
             output.create();
         }
-        var builder = new ProcessBuilder();
-        builder.environment().clear();
-        builder.command(command(spawn, record, builder.environment()));
-        builder.directory(folder.toFile());
-        builder.redirectOutput(ProcessBuilder.Redirect.appendTo(outAndErr.get(0).file().toFile()));
-        builder.redirectError(ProcessBuilder.Redirect.appendTo(outAndErr.get(1).file().toFile()));
-        if (spawn.input().isEmpty()) {
-            builder.redirectInput(new File("/dev/null"));
-        }
-        var process = builder.start();
-        if (!spawn.input().isEmpty()) {
-            feed(process, spawn.input());
-        }
+        var environment = new HashMap<String, String>();
+        var process = SessionLeader
+                .start(new SessionLeader.Launch(command(spawn, record, environment), environment,
+                        folder, outAndErr.get(0).file(), outAndErr.get(1).file()), spawn.input());
         return new AgentProcess(process, record, outAndErr);
     }
 
@@ -97,7 +85,7 @@ final class AgentProcess {
      * them. They are never passed as arguments, which every user can read.
      */
     private static List<String> command(Spawn spawn, Path record, Map<String, String> environment) {
-        var command = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", PROLOGUE, record.toString()));
+        var command = new ArrayList<>(List.of("/bin/sh", "-c", PROLOGUE, record.toString()));
         int packed = 0;
         for (var variable : spawn.environment().entrySet()) {
             if (SHELL_NAME.matcher(variable.getKey()).matches()) {
@@ -114,15 +102,6 @@ final class AgentProcess {
         return command;
     }
 
-    /** Input that fits into the pipe does not block. A process that exits without reading is not an error. */
-    private static void feed(Process process, String input) {
-        try (var stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            LOG.debug("did not read its input pid={}: {}", process.pid(), e.getMessage());
-        }
-    }
-
     /**
      * Waits for the process to exit. On timeout, kills its group without a SIGTERM first, as Pacemaker does.
      */
@@ -131,12 +110,13 @@ final class AgentProcess {
         try {
             while (true) {
                 long left = deadline - System.nanoTime();
-                if (process.waitFor(Math.min(Math.max(left, 0), POLL.toNanos()), TimeUnit.NANOSECONDS)) {
-                    return cancelled ? new End.Cancelled() : new End.Exited(process.exitValue());
+                var status = process.await(Duration.ofNanos(Math.clamp(left, 0, POLL.toNanos())));
+                if (status.isPresent()) {
+                    return cancelled ? new End.Cancelled() : new End.Exited(status.getAsInt());
                 }
                 if (left <= 0 || cancelled) {
-                    kill();
-                    if (!process.waitFor(EXIT_LIMIT)) {
+                    process.kill();
+                    if (process.await(EXIT_LIMIT).isEmpty()) {
                         LOG.warn("a killed process does not exit pid={}", process.pid());
                     }
                     return cancelled ? new End.Cancelled() : new End.OutOfTime();
@@ -151,12 +131,6 @@ final class AgentProcess {
     /** Ends the wait as cancelled. */
     void cancel() {
         cancelled = true;
-        kill();
-    }
-
-    private void kill() {
-        if (process.isAlive() && !Posix.killGroup(process.pid())) {
-            process.destroyForcibly();
-        }
+        process.kill();
     }
 }

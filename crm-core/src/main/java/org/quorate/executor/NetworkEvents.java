@@ -1,10 +1,9 @@
 package org.quorate.executor;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.time.Duration;
+import org.quorate.membership.libc.LibcFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,8 +19,7 @@ final class NetworkEvents implements AutoCloseable {
     /** Changes within this time after an event are merged into one. */
     private static final Duration PAUSE = Duration.ofMillis(100);
     private static final int MOST_AT_ONCE = 4096;
-    private static final MethodHandle POLL = Posix.find("poll", FunctionDescriptor.of(ValueLayout.JAVA_INT,
-            ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
+    private static final LibcFunction POLL = LibcFunction.named("poll");
 
     private volatile boolean isClosed;
 
@@ -47,7 +45,7 @@ final class NetworkEvents implements AutoCloseable {
             var ignored = arena.allocate(1);
             changed.run();
             while (!isClosed) {
-                if ((int) POLL.invokeExact(wanted, 1L, LONGEST_WAIT_MS) > 0) {
+                if (POLL.call(wanted.address(), 1, LONGEST_WAIT_MS) > 0) {
                     for (int i = 0; i < MOST_AT_ONCE && Sockets.receive(socket, ignored) > 0; i++) {
                         // Discard the messages: the listener reads the current state itself.
                     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,8 @@ final class OutputFolder {
     private final Path folder;
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final AtomicLong number = new AtomicLong(ProcessHandle.current().pid() << 32);
+    /** Spares an idle node the reading of an empty folder. */
+    private final AtomicBoolean mayHaveFiles = new AtomicBoolean(true);
 
     OutputFolder(Path folder) {
         this.folder = folder;
@@ -39,6 +42,7 @@ final class OutputFolder {
     void close(AgentOutput output) {
         output.close();
         inUse.remove(output.file());
+        mayHaveFiles.set(true);
     }
 
     /**
@@ -46,9 +50,13 @@ final class OutputFolder {
      * while a service prints without pause.
      */
     Duration sweep() {
+        if (!mayHaveFiles.getAndSet(false)) {
+            return QUIET;
+        }
         long longest = 0;
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {
+                mayHaveFiles.set(true);
                 if (inUse.contains(file)) {
                     continue;
                 }
@@ -64,6 +72,7 @@ final class OutputFolder {
                 }
             }
         } catch (IOException e) {
+            mayHaveFiles.set(true);
             LOG.warn("cannot clean up output folder={}: {}", folder, e.getMessage());
         }
         return longest > AgentOutput.KEPT ? FLOODED : QUIET;

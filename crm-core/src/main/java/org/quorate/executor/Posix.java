@@ -1,13 +1,11 @@
 package org.quorate.executor;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.quorate.membership.libc.LibcFunction;
 
 /** The libc calls that Java lacks. All are thread-safe and non-blocking. */
 final class Posix {
@@ -18,18 +16,11 @@ final class Posix {
     private static final int F_SETLEASE = 1024;
     private static final int F_WRLCK = 1;
 
-    private static final MethodHandle KILL = find("kill",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-    private static final MethodHandle CLOCK_GETTIME = find("clock_gettime",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
-    private static final MethodHandle OPEN = find("open",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
-            Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle FCNTL = find("fcntl", FunctionDescriptor.of(ValueLayout.JAVA_INT,
-            ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT),
-            Linker.Option.firstVariadicArg(2));
-    private static final MethodHandle CLOSE = find("close",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final LibcFunction KILL = LibcFunction.named("kill");
+    private static final LibcFunction CLOCK_GETTIME = LibcFunction.named("clock_gettime");
+    private static final LibcFunction OPEN = LibcFunction.named("open");
+    private static final LibcFunction FCNTL = LibcFunction.named("fcntl");
+    private static final LibcFunction CLOSE = LibcFunction.named("close");
 
     private Posix() {}
 
@@ -37,14 +28,12 @@ final class Posix {
     static Duration bootTime() {
         try (var arena = Arena.ofConfined()) {
             var time = arena.allocate(ValueLayout.JAVA_LONG, 2);
-            int failed = (int) CLOCK_GETTIME.invokeExact(CLOCK_BOOTTIME, time);
+            int failed = CLOCK_GETTIME.call(CLOCK_BOOTTIME, time.address());
             if (failed != 0) {
                 throw new IllegalStateException("this kernel has no CLOCK_BOOTTIME");
             }
             return Duration.ofSeconds(time.getAtIndex(ValueLayout.JAVA_LONG, 0),
                     time.getAtIndex(ValueLayout.JAVA_LONG, 1));
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -59,19 +48,11 @@ final class Posix {
     }
 
     private static boolean send(int whom) {
-        try {
-            return (int) KILL.invokeExact(whom, SIGKILL) == 0;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
+        return KILL.call(whom, SIGKILL) == 0;
     }
 
     static void close(int descriptor) {
-        try {
-            var _ = (int) CLOSE.invokeExact(descriptor);
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
-        }
+        var _ = CLOSE.call(descriptor);
     }
 
     /**
@@ -81,21 +62,13 @@ final class Posix {
     static boolean hasWriter(Path file) {
         try (var arena = Arena.ofConfined()) {
             MemorySegment name = arena.allocateFrom(file.toString());
-            int descriptor = (int) OPEN.invokeExact(name, O_RDONLY);
+            int descriptor = OPEN.call(name.address(), O_RDONLY);
             if (descriptor < 0) {
                 return false;
             }
-            boolean refused = (int) FCNTL.invokeExact(descriptor, F_SETLEASE, F_WRLCK) != 0;
+            boolean refused = FCNTL.call(descriptor, F_SETLEASE, F_WRLCK) != 0;
             close(descriptor);
             return refused;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
         }
-    }
-
-    @SuppressWarnings("restricted")
-    static MethodHandle find(String name, FunctionDescriptor descriptor, Linker.Option... options) {
-        var linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), descriptor, options);
     }
 }

@@ -1,14 +1,12 @@
 package org.quorate.executor;
 
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
+import org.quorate.membership.libc.LibcFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,18 +29,10 @@ final class ProcessExits implements AutoCloseable {
     private static final int EVENT = IS_PACKED ? 12 : 16;
     private static final int DATA = IS_PACKED ? 4 : 8;
 
-    private static final MethodHandle SYSCALL = Posix.find("syscall",
-            FunctionDescriptor.of(ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG,
-                    ValueLayout.JAVA_LONG),
-            Linker.Option.firstVariadicArg(1));
-    private static final MethodHandle CREATE = Posix.find("epoll_create1",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-    private static final MethodHandle CONTROL = Posix.find("epoll_ctl",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-                    ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
-    private static final MethodHandle WAIT = Posix.find("epoll_wait",
-            FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.ADDRESS,
-                    ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
+    private static final LibcFunction SYSCALL = LibcFunction.named("syscall");
+    private static final LibcFunction CREATE = LibcFunction.named("epoll_create1");
+    private static final LibcFunction CONTROL = LibcFunction.named("epoll_ctl");
+    private static final LibcFunction WAIT = LibcFunction.named("epoll_wait");
 
     private final int epoll;
     private final LongConsumer ended;
@@ -61,17 +51,13 @@ final class ProcessExits implements AutoCloseable {
      * @param ended receives the pid, always on the same separate thread; must return quickly
      */
     static Optional<ProcessExits> open(LongConsumer ended) {
-        try {
-            int epoll = (int) CREATE.invokeExact(EPOLL_CLOEXEC);
-            if (epoll < 0) {
-                return Optional.empty();
-            }
-            var exits = new ProcessExits(epoll, ended);
-            Thread.ofPlatform().name("process-exits").daemon().start(exits::tell);
-            return Optional.of(exits);
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
+        int epoll = CREATE.call(EPOLL_CLOEXEC);
+        if (epoll < 0) {
+            return Optional.empty();
         }
+        var exits = new ProcessExits(epoll, ended);
+        Thread.ofPlatform().name("process-exits").daemon().start(exits::tell);
+        return Optional.of(exits);
     }
 
     /** Starts watching. Returns false if the process has exited or the kernel lacks support. */
@@ -80,7 +66,7 @@ final class ProcessExits implements AutoCloseable {
             return true;
         }
         try (var arena = Arena.ofConfined()) {
-            int descriptor = (int) (long) SYSCALL.invokeExact(SYS_PIDFD_OPEN, pid, 0L);
+            int descriptor = SYSCALL.call(SYS_PIDFD_OPEN, pid, 0L);
             if (descriptor < 0) {
                 return false;
             }
@@ -88,13 +74,11 @@ final class ProcessExits implements AutoCloseable {
             var event = arena.allocate(EVENT, 8);
             event.set(ValueLayout.JAVA_INT_UNALIGNED, 0, EPOLLIN);
             event.set(ValueLayout.JAVA_LONG_UNALIGNED, DATA, pid);
-            int failed = (int) CONTROL.invokeExact(epoll, EPOLL_CTL_ADD, descriptor, event);
+            int failed = CONTROL.call(epoll, EPOLL_CTL_ADD, descriptor, event.address());
             if (failed != 0) {
                 forget(pid);
             }
             return failed == 0;
-        } catch (Throwable e) {
-            throw new IllegalStateException(e);
         }
     }
 
@@ -111,7 +95,7 @@ final class ProcessExits implements AutoCloseable {
         try (var arena = Arena.ofConfined()) {
             var events = arena.allocate((long) EVENT * MOST_AT_ONCE, 8);
             while (!isClosed) {
-                int count = (int) WAIT.invokeExact(epoll, events, MOST_AT_ONCE, LONGEST_WAIT_MS);
+                int count = WAIT.call(epoll, events.address(), MOST_AT_ONCE, LONGEST_WAIT_MS);
                 for (int i = 0; i < count; i++) {
                     tell(events.get(ValueLayout.JAVA_LONG_UNALIGNED, (long) i * EVENT + DATA));
                 }

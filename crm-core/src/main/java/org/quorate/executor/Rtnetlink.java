@@ -2,10 +2,7 @@ package org.quorate.executor;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -16,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.quorate.membership.libc.LibcFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,8 +49,7 @@ final class Rtnetlink {
     private static final int LONGEST = 64 * 1024;
     private static final int LONGEST_NAME = 16;
 
-    private static final MethodHandle NAME = Posix.find("if_indextoname",
-            FunctionDescriptor.of(ValueLayout.ADDRESS, ValueLayout.JAVA_INT, ValueLayout.ADDRESS));
+    private static final LibcFunction NAME = LibcFunction.named("if_indextoname");
 
     private Rtnetlink() {}
 
@@ -205,12 +202,7 @@ final class Rtnetlink {
 
         private String name(int index) {
             var name = arena.allocate(LONGEST_NAME);
-            try {
-                var found = (MemorySegment) NAME.invokeExact(index, name);
-                return found.equals(MemorySegment.NULL) ? "" : name.getString(0);
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
+            return NAME.callForLong(index, name.address()) == 0 ? "" : name.getString(0);
         }
 
         private static int aligned(int length) {

@@ -67,6 +67,11 @@ public final class Readiness {
 
     /** Whether no action can run any more: each has ended, or waits for one that failed. */
     public static boolean isComplete(Progress progress) {
+        // The DC asks at every result. Mostly an action is ready, and nothing need be sorted.
+        if (progress.transition().actions().stream()
+                .anyMatch(action -> !progress.hasEnded(action) && action.after().isEmpty())) {
+            return false;
+        }
         var byId = index(progress);
         var hopeless = new HashSet<ActionId>();
         for (var action : inOrderOfPrerequisites(progress.transition().actions(), byId)) {

@@ -133,7 +133,8 @@ final class HouseRules {
         return noClasses()
                 .that(DescribedPredicate.not(resideInAnyPackage(ROOT + "daemon..", ROOT + "membership..")))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(ROOT + "membership.*..", "org.apache.ratis.."))
+                .dependOnClassesThat(resideInAnyPackage(ROOT + "membership.*..", "org.apache.ratis..")
+                        .and(DescribedPredicate.not(resideInAnyPackage(ROOT + "membership.libc"))))
                 .as("only daemon knows how membership is made: heartbeat, ratis and their assembly");
     }
 

@@ -47,8 +47,7 @@ public final class HoldRule {
         cluster = held.cluster();
         times = new IsolationTimes(cluster.configuration());
         stopping = held.pending(Task.STOP);
-        migrating = held.pending(Task.MIGRATE_TO);
-        migrating.addAll(held.pending(Task.MIGRATE_FROM));
+        migrating = held.pending(run -> run.task() == Task.MIGRATE_TO || run.task() == Task.MIGRATE_FROM);
     }
 
     /** The holds that follow from the state and the last holds. */

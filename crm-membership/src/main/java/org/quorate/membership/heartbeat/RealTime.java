@@ -2,17 +2,15 @@ package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.membership.ThreadPriority;
+import org.quorate.membership.libc.LibcFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,11 +73,7 @@ public final class RealTime {
      * threads that compute for a long time. Children do not inherit it.
      */
     public static ThreadPriority favourThisThread() {
-        try (var arena = Arena.ofConfined()) {
-            return favour(CALLING_THREAD, COMPUTING_NICENESS, scheduler(LIBC), arena);
-        } catch (Throwable e) {
-            throw new IllegalStateException("sched_setscheduler cannot be called", e);
-        }
+        return favour(CALLING_THREAD, COMPUTING_NICENESS, LIBC);
     }
 
     /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
@@ -90,13 +84,7 @@ public final class RealTime {
 
     /** Takes real-time priority from the VM thread, before it is given work that takes seconds. */
     public static void releaseVirtualMachine() {
-        virtualMachine().ifPresent(thread -> {
-            try (var arena = Arena.ofConfined()) {
-                var _ = makeOrdinary(thread, scheduler(LIBC), arena);
-            } catch (Throwable e) {
-                throw new IllegalStateException("sched_setscheduler cannot be called", e);
-            }
-        });
+        virtualMachine().ifPresent(thread -> schedule(thread, SCHED_OTHER, 0, LIBC));
     }
 
     static Optional<Integer> virtualMachine() {
@@ -114,53 +102,28 @@ public final class RealTime {
 
     /** The request fails harmlessly if the thread has ended meanwhile. */
     static ThreadPriority ask(int thread, Level level, SymbolLookup libc) {
-        try (var arena = Arena.ofConfined()) {
-            var call = scheduler(libc);
-            var priority = arena.allocateFrom(ValueLayout.JAVA_INT, level.priority);
-            if (Runtime.getRuntime().availableProcessors() > 1
-                    && (int) call.invokeExact(thread, SCHED_RR | SCHED_RESET_ON_FORK, priority) == 0) {
-                return ThreadPriority.REAL_TIME;
-            }
-            return favour(thread, LOWEST_NICENESS, call, arena);
-        } catch (Throwable e) {
-            throw new IllegalStateException("sched_setscheduler cannot be called", e);
-        }
+        return Runtime.getRuntime().availableProcessors() > 1
+                && schedule(thread, SCHED_RR, level.priority, libc)
+                        ? ThreadPriority.REAL_TIME
+                        : favour(thread, LOWEST_NICENESS, libc);
     }
 
     /** The system call itself where its number is known, because musl's function only fails. */
-    private static MethodHandle scheduler(SymbolLookup libc) {
-        var call = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-                ValueLayout.ADDRESS);
+    private static boolean schedule(int thread, int policy, int priority, SymbolLookup libc) {
         var number = SCHED_SETSCHEDULER.get(System.getProperty("os.arch"));
-        return number == null
-                ? find(libc, "sched_setscheduler", call)
-                : MethodHandles.insertArguments(find(libc, "syscall",
-                        call.insertArgumentLayouts(0, ValueLayout.JAVA_LONG),
-                        Linker.Option.firstVariadicArg(1)),
-                        0, number);
+        int flagged = policy | SCHED_RESET_ON_FORK;
+        try (var arena = Arena.ofConfined()) {
+            long parameters = arena.allocateFrom(ValueLayout.JAVA_INT, priority).address();
+            return (number == null
+                    ? LibcFunction.in(libc, "sched_setscheduler").call(thread, flagged, parameters)
+                    : LibcFunction.in(libc, "syscall").call(number, thread, flagged, parameters)) == 0;
+        }
     }
 
-    private static ThreadPriority favour(int thread, int niceness, MethodHandle scheduler, Arena arena)
-            throws Throwable {
-        return makeOrdinary(thread, scheduler, arena) && nice(thread, niceness)
-                ? ThreadPriority.FAVOURED
-                : ThreadPriority.NONE;
-    }
-
-    private static boolean makeOrdinary(int thread, MethodHandle scheduler, Arena arena) throws Throwable {
-        var none = arena.allocateFrom(ValueLayout.JAVA_INT, 0);
-        return (int) scheduler.invokeExact(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, none) == 0;
-    }
-
-    private static boolean nice(int thread, int niceness) throws Throwable {
-        var call = find(LIBC, "setpriority", FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT,
-                ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
-        return (int) call.invokeExact(PRIO_PROCESS, thread, niceness) == 0;
-    }
-
-    @SuppressWarnings("restricted") // native access is enabled on the command line
-    private static MethodHandle find(SymbolLookup libc, String name, FunctionDescriptor descriptor,
-            Linker.Option... options) {
-        return Linker.nativeLinker().downcallHandle(libc.findOrThrow(name), descriptor, options);
+    private static ThreadPriority favour(int thread, int niceness, SymbolLookup libc) {
+        return schedule(thread, SCHED_OTHER, 0, libc)
+                && LibcFunction.in(libc, "setpriority").call(PRIO_PROCESS, thread, niceness) == 0
+                        ? ThreadPriority.FAVOURED
+                        : ThreadPriority.NONE;
     }
 }
