@@ -1,7 +1,5 @@
 package org.quorate.daemon;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -11,6 +9,7 @@ import java.util.function.Consumer;
 import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.appender.AbstractAppender;
 import org.apache.logging.log4j.core.config.Property;
+import org.apache.logging.log4j.core.pattern.ThrowablePatternConverter;
 
 /**
  * Writes each event as one line, and its stack trace. Log4j's appenders take a lock, for which a real-time
@@ -34,13 +33,13 @@ final class LineAppender extends AbstractAppender {
     public void append(LogEvent event) {
         var level = event.getLevel().name();
         var logger = event.getLoggerName();
-        var text = new StringWriter().append(TIME.format(Instant.ofEpochMilli(event.getTimeMillis())))
+        var text = new StringBuilder().append(TIME.format(Instant.ofEpochMilli(event.getTimeMillis())))
                 .append(' ')
                 .append(level).append(" ".repeat(Math.max(1, LEVEL_COLUMNS - level.length())))
                 .append(logger.substring(logger.lastIndexOf('.') + 1)).append(": ")
                 .append(event.getMessage().getFormattedMessage()).append('\n');
         if (event.getThrown() != null) {
-            event.getThrown().printStackTrace(new PrintWriter(text));
+            ThrowablePatternConverter.newInstance(null, new String[0]).format(event, text);
         }
         lines.accept(text.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -78,6 +78,7 @@ final class Training {
         var training = new Training();
         try {
             delete(folder);
+            readSettings(folder.resolve("read"), new Quorated(err, err));
             training.train(folder);
             return 0;
         } catch (IOException | LogStartFailed | ExecutionException | TimeoutException e) {
@@ -96,7 +97,6 @@ final class Training {
 
     private void train(Path folder)
             throws IOException, LogStartFailed, InterruptedException, ExecutionException, TimeoutException {
-        readSettings(folder.resolve("read"));
         for (var settings : settings(folder)) {
             sockets.put(settings.node(), settings.folders().socket());
             daemons.put(settings.node(), Daemon.start(settings));
@@ -130,8 +130,7 @@ final class Training {
                 .findFirst();
     }
 
-    private static void readSettings(Path folder) throws IOException {
-        var quorated = new Quorated(System.out, System.err);
+    private static void readSettings(Path folder, Quorated quorated) throws IOException {
         if (quorated.run(
                 List.of("setup", "--cluster", "training", "--out", folder.toString(), "t=127.0.0.1")) != 0
                 || quorated.run(

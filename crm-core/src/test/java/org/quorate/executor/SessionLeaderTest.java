@@ -28,7 +28,8 @@ class SessionLeaderTest {
     void itLeadsASessionAndInheritsNothing(String input) throws IOException, InterruptedException {
         try (var _ = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var child = start(
-                    "cut -d' ' -f5,6 /proc/$$/stat; ls /proc/$$/fd; pwd -P; echo \"$WORD$HOME\"; cat >&2; exit 7",
+                    "cut -d' ' -f5,6 /proc/$$/stat; ls /proc/$$/fd; pwd -P; "
+                            + "echo \"$WORD$HOME\"; cat >&2; exit 7",
                     "a b=$c", input);
             assertThat(child.await(LIMIT)).hasValue(7);
             assertThat(Files.readAllLines(folder.resolve("out"))).containsExactly("before",

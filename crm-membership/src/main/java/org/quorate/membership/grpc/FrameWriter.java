@@ -114,8 +114,8 @@ final class FrameWriter {
                 }
                 to.flush();
             }
-        } catch (IOException e) {
-            failed.accept(e);
+        } catch (IOException | RuntimeException e) {
+            failed.accept(new IOException("cannot write to the peer: " + e.getMessage(), e));
         }
     }
 

@@ -29,7 +29,7 @@ public final class GrpcClient implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** The caller sets the time limit, by cancelling or completing the result. The request may still arrive. */
+    /** The caller sets the time limit, by cancelling the result. The request may still arrive. */
     public CompletableFuture<byte[]> call(GrpcMethod method, byte[] request) {
         return connection().map(calls -> calls.call(method, request))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException("the client is closed")));
@@ -59,7 +59,7 @@ public final class GrpcClient implements AutoCloseable {
             tcp.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_LIMIT_MS);
             connection.run(connection.secure(tls, Http2Connection.Side.CLIENT, address.host()),
                     Http2Connection.Side.CLIENT, calls);
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             why = new IOException(address + ": " + e.getMessage(), e);
         } finally {
             if (tcp.isConnected() && !connection.isGreeted()) {

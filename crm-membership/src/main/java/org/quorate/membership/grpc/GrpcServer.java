@@ -101,9 +101,10 @@ public final class GrpcServer implements AutoCloseable {
                     accepted.from().getHostAddress());
             connection.run(secured, Http2Connection.Side.SERVER,
                     new IncomingCalls(connection.writer(), responders.apply(certificates(secured))));
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
+            // TLS can throw either at a stranger's bytes, and an uncaught one would end the daemon.
             LOG.debug("connection from {} ended: {}", accepted.from(),
-                    connection.closedFor().orElse(e).getMessage());
+                    connection.closedFor().map(IOException::toString).orElseGet(e::toString));
         } finally {
             end(accepted, new IOException("the connection has ended"));
         }

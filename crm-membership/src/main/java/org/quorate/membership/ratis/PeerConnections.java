@@ -92,7 +92,7 @@ final class PeerConnections implements RaftServerRpc {
         client(peer).ifPresent(GrpcClient::connect);
     }
 
-    /** After an outage TCP waits about as long again before it retransmits. A new connection works at once. */
+    /** After an outage TCP waits about as long again before it retransmits. A new connection does not. */
     void reconnect(RaftPeerId peer) {
         client(peer).ifPresent(GrpcClient::disconnect);
     }

@@ -67,8 +67,8 @@ final class PeerRequests {
     }
 
     /**
-     * Acknowledges only what is on the disk. Ratis acknowledges a repeated entry at once, even if the first copy
-     * is still being written. The leader would count that toward a commit.
+     * Acknowledges only what is on the disk. Ratis acknowledges a repeated entry at once, even if the first
+     * copy is still being written. The leader would count that toward a commit.
      */
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {

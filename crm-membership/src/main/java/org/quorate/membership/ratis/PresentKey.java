@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.keys.Credentials;
@@ -35,16 +34,6 @@ final class PresentKey extends X509ExtendedKeyManager {
         var alias = present.chain().getFirst().getSerialNumber().toString();
         byAlias.put(alias, present);
         return List.of(types).contains(TYPE) ? alias : null;
-    }
-
-    @Override
-    public @Nullable String chooseEngineClientAlias(String[] types, Principal[] issuers, SSLEngine engine) {
-        return alias(types);
-    }
-
-    @Override
-    public @Nullable String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
-        return alias(type);
     }
 
     @Override

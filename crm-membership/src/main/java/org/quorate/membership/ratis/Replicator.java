@@ -202,8 +202,8 @@ final class Replicator extends LogAppenderBase {
     }
 
     /**
-     * Steps down into a follower's higher term. Ratis' public method ignores a replica that is being added, which
-     * then refuses the leader for ever. One that returns to a pair can have stood for election.
+     * Steps down into a follower's higher term. Ratis' public method ignores a replica that is being added,
+     * which then refuses the leader for ever. One that returns to a pair can have stood for election.
      */
     private void heed(long term) {
         pause();

@@ -158,6 +158,21 @@ class GrpcCallsTest {
         assertEchoes(client);
     }
 
+    @Test
+    void anUncheckedFailureOfAConnectionDoesNotEndTheDaemon() throws IOException {
+        server.close();
+        var uncaught = new CompletableFuture<Throwable>();
+        var reader = new CompletableFuture<Thread>();
+        server = GrpcServer.listen(address, Optional.empty(), _ -> {
+            Thread.currentThread().setUncaughtExceptionHandler((_, failure) -> uncaught.complete(failure));
+            reader.complete(Thread.currentThread());
+            throw new IllegalArgumentException("an odd certificate");
+        });
+        client.connect();
+        await().atMost(LIMIT).until(() -> reader.isDone() && !reader.join().isAlive());
+        assertThat(uncaught).isNotDone();
+    }
+
     /** It gives up before the server would end a silent connection anyway. */
     private Socket connect() throws IOException {
         var socket = new Socket(InetAddress.getByName(address.host()), address.port());

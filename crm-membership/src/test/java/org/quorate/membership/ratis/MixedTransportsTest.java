@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.client.RaftClient;
@@ -18,21 +21,28 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.MD5FileUtil;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
-import org.quorate.membership.setup.VoterMarker;
 
 /** Two voters, so that each commit needs both. Earlier releases use Ratis' own transport, on grpc-java. */
 class MixedTransportsTest {
@@ -87,6 +97,69 @@ class MixedTransportsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ours, earlier", "earlier, ours"})
+    void aJoiningVoterGetsTheSnapshotWhole(NodeName from, NodeName to, @TempDir Path data)
+            throws IOException {
+        try (var leader = start(from, data, List.of(peer(from))); var joining = start(to, data, List.of())) {
+            await().atMost(LIMIT).until(leader.getDivision(group).getInfo()::isLeaderReady);
+            assertThat(leader.submitClientRequest(entry(leader)).isSuccess()).isTrue();
+            assertThat(leader.snapshotManagement(SnapshotManagementRequest.newCreate(ClientId.randomId(),
+                    leader.getId(), group, 1, LIMIT.toMillis(), 1)).isSuccess()).isTrue();
+            await().atMost(LIMIT)
+                    .until(() -> leader.setConfiguration(new SetConfigurationRequest(ClientId.randomId(),
+                            leader.getId(), group, 1, List.of(peer(from), peer(to)))).isSuccess());
+            await().atMost(LIMIT)
+                    .until(() -> joining.getDivision(group).getStateMachine().getLatestSnapshot() != null);
+            assertThat(snapshot(joining)).hasSameBinaryContentAs(snapshot(leader));
+        }
+    }
+
+    private Path snapshot(RaftServer server) throws IOException {
+        return server.getDivision(group).getStateMachine().getLatestSnapshot().getFiles().getFirst()
+                .getPath();
+    }
+
+    /** Its snapshots are a dozen chunks of noise. */
+    private static final class NoisyState extends BaseStateMachine {
+
+        private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+
+        @Override
+        public void initialize(RaftServer server, RaftGroupId id, RaftStorage folder) throws IOException {
+            super.initialize(server, id, folder);
+            getLifeCycle().startAndTransition(() -> storage.init(folder));
+        }
+
+        @Override
+        public SimpleStateMachineStorage getStateMachineStorage() {
+            return storage;
+        }
+
+        @Override
+        public long takeSnapshot() throws IOException {
+            var last = getLastAppliedTermIndex();
+            var noise = new byte[6 << 20];
+            new Random(1).nextBytes(noise);
+            var file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
+            Files.write(file.toPath(), noise);
+            MD5FileUtil.computeAndSaveMd5ForFile(file);
+            return storage.loadLatestSnapshot().getIndex();
+        }
+
+        @Override
+        public void pause() {
+            getLifeCycle().transition(LifeCycle.State.PAUSING);
+            getLifeCycle().transition(LifeCycle.State.PAUSED);
+        }
+
+        @Override
+        public void reinitialize() {
+            getLifeCycle().startAndTransition(
+                    () -> setLastAppliedTermIndex(storage.loadLatestSnapshot().getTermIndex()));
+        }
+    }
+
     private void lead(RaftServer next, RaftServer other) {
         await().atMost(LIMIT).until(() -> {
             other.transferLeadership(
@@ -102,10 +175,18 @@ class MixedTransportsTest {
                 .setType(RaftClientRequest.writeRequestType()).build();
     }
 
+    private RaftPeer peer(NodeName node) {
+        return RaftPeer.newBuilder().setId(node.value()).setAddress(String.valueOf(addresses.get(node)))
+                .build();
+    }
+
     private RaftServer start(NodeName node, Path data) throws IOException {
+        return start(node, data, List.of(peer(OURS), peer(EARLIER)));
+    }
+
+    private RaftServer start(NodeName node, Path data, List<RaftPeer> peers) throws IOException {
         var settings = new LogSettings(node, new TreeMap<>(addresses), data.resolve(node.value()),
                 Timings.DEFAULT);
-        var marker = new VoterMarker(group.getUuid(), node, 1, VoterMarker.Log.NEVER_STARTED);
         var properties = RaftOptions.of(settings, LIMIT);
         if (node.equals(EARLIER)) {
             properties.set("raft.rpc.type", "GRPC");
@@ -116,10 +197,10 @@ class MixedTransportsTest {
         }
         var endpoint = new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
                 _ -> _ -> refusals.getAndDecrement() > 0 ? Optional.of("not now") : Optional.empty());
-        var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
-                .setGroup(RaftPeers.atSetUp(settings, marker)).setProperties(properties)
+        var server = RaftServer.newBuilder().setServerId(peer(node).getId())
+                .setGroup(RaftGroup.valueOf(group, peers)).setProperties(properties)
                 .setParameters(endpoint.asParameters())
-                .setStateMachine(new BaseStateMachine()).setOption(RaftStorage.StartupOption.FORMAT).build();
+                .setStateMachine(new NoisyState()).setOption(RaftStorage.StartupOption.FORMAT).build();
         server.start();
         return server;
     }
