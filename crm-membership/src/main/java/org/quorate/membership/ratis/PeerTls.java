@@ -20,9 +20,9 @@ import org.quorate.membership.keys.NodeKeys;
 import org.quorate.membership.setup.CertificateAuthority;
 
 /**
- * Mutual TLS between peers. A
- * certificate signed by the cluster's CA identifies a peer by its node name. The caller checks that the
- * expected node answers at an address. Certificates hold no host names, because those change.
+ * Mutual TLS between peers. A certificate signed by the cluster's CA identifies a peer by its node name. The
+ * caller checks that the expected node answers at an address. Certificates hold no host names, because those
+ * change.
  */
 final class PeerTls {
 

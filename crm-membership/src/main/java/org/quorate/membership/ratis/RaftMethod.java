@@ -6,11 +6,16 @@ import org.quorate.membership.grpc.GrpcMethod;
 /** The methods of Ratis' Grpc.proto that voters call. The others would let a peer administer a replica. */
 enum RaftMethod {
 
-    VOTE("RaftServerProtocolService/requestVote", GrpcMethod.Requests.ONE), STAND(
-            "RaftServerProtocolService/startLeaderElection", GrpcMethod.Requests.ONE), APPEND(
-                    "RaftServerProtocolService/appendEntries", GrpcMethod.Requests.MANY), SNAPSHOT(
-                            "RaftServerProtocolService/installSnapshot", GrpcMethod.Requests.MANY), SUBMIT(
-                                    "RaftClientProtocolService/unordered", GrpcMethod.Requests.MANY);
+    /** A candidate asks for a vote. */
+    VOTE("RaftServerProtocolService/requestVote", GrpcMethod.Requests.ONE),
+    /** A leader asks its successor to stand. */
+    STAND("RaftServerProtocolService/startLeaderElection", GrpcMethod.Requests.ONE),
+    /** A leader sends entries, or a heartbeat. */
+    APPEND("RaftServerProtocolService/appendEntries", GrpcMethod.Requests.MANY),
+    /** A leader sends one chunk of a snapshot. */
+    SNAPSHOT("RaftServerProtocolService/installSnapshot", GrpcMethod.Requests.MANY),
+    /** A follower hands an entry to its leader. */
+    SUBMIT("RaftClientProtocolService/unordered", GrpcMethod.Requests.MANY);
 
     private final String path;
     private final GrpcMethod.Requests requests;
