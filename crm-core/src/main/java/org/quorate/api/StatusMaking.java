@@ -21,7 +21,6 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 import org.quorate.status.TransitionStatus;
-import org.quorate.transition.Readiness;
 
 /** Makes the status from the agreed state, this node's view and the decision. */
 public final class StatusMaking {
@@ -102,7 +101,7 @@ public final class StatusMaking {
         return new TransitionStatus.Pending(action.id().toString(), ActionWords.verb(work),
                 work.subject().map(ResourceId::value).orElse(""),
                 work instanceof Work.Fence fence ? fence.target().value() : "",
-                Readiness.runsOn(work).value(),
+                work.runsOn().value(),
                 action.after().stream().allMatch(snapshot.state().progress()::hasSucceeded),
                 control.words(action.reason()));
     }

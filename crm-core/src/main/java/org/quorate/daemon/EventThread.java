@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
@@ -29,8 +28,6 @@ final class EventThread<E> implements AutoCloseable {
     /** The most events handled in one batch. */
     private static final int MOST_AT_ONCE = 1_000;
 
-    /** How long events that can wait are left to gather. */
-    private static final Duration GATHERING = Duration.ofMillis(100);
     private static final long NEVER = Long.MAX_VALUE;
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
 
@@ -51,16 +48,10 @@ final class EventThread<E> implements AutoCloseable {
      *
      * @param priority raises the calling thread's priority and returns what it got
      * @param events handles a batch, in order
-     * @param woken runs at the time given to {@link #wakeAt}
-     * @param canWait whether an event may wait for more; any other event and the timer end that wait
+     * @param woken the timer's event. It comes last in its batch, so that a renewal that has waited during a
+     *     long step counts before the old lease's end does
      */
-    record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken,
-            Predicate<E> canWait) {
-
-        Work(Supplier<ThreadPriority> priority, Consumer<List<E>> events, Runnable woken) {
-            this(priority, events, woken, _ -> false);
-        }
-    }
+    record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, E woken) {}
 
     private record Waiting<E>(E event, long since, boolean isDeferred) {}
 
@@ -133,22 +124,22 @@ final class EventThread<E> implements AutoCloseable {
     private void run() {
         urgency = work.priority().get();
         while (!thread.isInterrupted()) {
-            await(wake);
+            await();
+            var events = batch();
             if (wake <= clock.nanos()) {
                 wake = NEVER;
-                work.woken().run();
+                events.add(work.woken());
             }
-            var events = batch();
             if (!events.isEmpty() && !thread.isInterrupted()) {
                 work.events().accept(events);
             }
         }
     }
 
-    /** Waits for an event, until that time or an interruption. */
-    private void await(long until) {
-        while (queue.isEmpty() && !thread.isInterrupted() && clock.nanos() < until) {
-            LockSupport.parkNanos(Math.min(until - clock.nanos(), LONGEST_WAIT.toNanos()));
+    /** Waits for an event, the timer or an interruption. */
+    private void await() {
+        while (queue.isEmpty() && !thread.isInterrupted() && clock.nanos() < wake) {
+            LockSupport.parkNanos(Math.min(wake - clock.nanos(), LONGEST_WAIT.toNanos()));
         }
         isResting = false;
     }
@@ -156,7 +147,6 @@ final class EventThread<E> implements AutoCloseable {
     private List<E> batch() {
         var events = new ArrayList<E>();
         long begun = clock.nanos();
-        long until = wake;
         for (var next = queue.poll(); next != null; next = events.size() < MOST_AT_ONCE
                 ? queue.poll()
                 : null) {
@@ -165,9 +155,6 @@ final class EventThread<E> implements AutoCloseable {
             if (!next.isDeferred() && next.since() < begun) {
                 delay.add(begun - next.since(), begun);
             }
-            until = Math.min(until,
-                    work.canWait().test(next.event()) ? next.since() + GATHERING.toNanos() : begun);
-            await(until);
         }
         return events;
     }

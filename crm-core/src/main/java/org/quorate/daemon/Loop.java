@@ -11,6 +11,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.model.ResourceId;
+import org.quorate.node.Gathering;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
@@ -28,15 +29,15 @@ import org.slf4j.LoggerFactory;
 final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
-    /** With this many actions under way, the executor has enough to do until the next step. */
-    private static final int BACKLOG = 48;
-
     private final ReplicatedState replicated;
     private final Effects effects;
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
     private volatile LocalState local;
+    private Gathering gathering = Gathering.NONE;
+    /** When the last step has asked to be woken. */
+    private long wakeAt = Long.MAX_VALUE;
 
     /** An input of the loop. */
     private sealed interface News {
@@ -57,7 +58,7 @@ final class Loop implements AutoCloseable {
         this.clock = clock;
         thread = new EventThread<>("quorate-loop", clock,
                 new EventThread.Work<>(() -> RealTime.askForThisThread(RealTime.Level.DECISIONS), this::take,
-                        () -> step(List.of(new NodeEvent.Woken())), this::canWait));
+                        new News.Heard(new NodeEvent.Woken())));
     }
 
     void start() {
@@ -88,17 +89,6 @@ final class Loop implements AutoCloseable {
         thread.offer(new News.MustEnd(why));
     }
 
-    /** A step looks at every resource. One step per result would cost more than the agents do. */
-    private boolean canWait(News news) {
-        return local.actions().begun().size() >= BACKLOG && switch (news) {
-            case News.Heard(var event) ->
-                event instanceof NodeEvent.ActionEnded || event instanceof NodeEvent.MonitorReported
-                        || event instanceof NodeEvent.Answered;
-            case News.StateChanged _ -> true;
-            case News.MustEnd _ -> false;
-        };
-    }
-
     private void take(List<News> news) {
         var events = new ArrayList<NodeEvent>();
         for (var each : news) {
@@ -111,14 +101,22 @@ final class Loop implements AutoCloseable {
                 case News.MustEnd(var why) -> {
                     LOG.error("{}; this node releases its resources and exits", why);
                     events.add(new NodeEvent.LeaveAsked());
-                    step(events);
+                    handle(events);
                     events.clear();
-                    step(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
+                    handle(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
                     effects.fail(why);
                 }
             }
         }
-        if (!events.isEmpty() && step(events)) {
+        handle(events);
+    }
+
+    private void handle(List<NodeEvent> events) {
+        var split = gathering.with(events, local, clock.nanos());
+        gathering = split.waiting();
+        boolean isAtRest = !split.due().isEmpty() && step(split.due());
+        thread.wakeAt(Math.min(wakeAt, gathering.untilBootNanos()));
+        if (isAtRest && gathering.events().isEmpty()) {
             thread.rest();
         }
     }
@@ -150,10 +148,10 @@ final class Loop implements AutoCloseable {
         var now = new Now(Instant.now(), clock.nanos());
         var step = NodeController.step(local, events, now);
         local = step.state();
-        thread.cancelTimer();
+        wakeAt = Long.MAX_VALUE;
         for (var effect : step.effects()) {
             switch (effect) {
-                case NodeEffect.WakeAt(var when) -> thread.wakeAt(when);
+                case NodeEffect.WakeAt(var when) -> wakeAt = when;
                 case NodeEffect.Say(var line) -> LOG.info("{}", line);
                 default -> effects.perform(effect);
             }

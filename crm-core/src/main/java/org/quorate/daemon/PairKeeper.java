@@ -63,8 +63,7 @@ final class PairKeeper implements AutoCloseable {
         membership = parts.membership();
         state = PairState.initial(self.node(), membership.clock().nanos());
         thread = new EventThread<>("quorate-pair", membership.clock(), new EventThread.Work<>(
-                RealTime::favourThisThread, events -> events.forEach(this::step),
-                () -> step(new PairEvent.Looked())));
+                RealTime::favourThisThread, events -> events.forEach(this::step), new PairEvent.Looked()));
     }
 
     void start() {

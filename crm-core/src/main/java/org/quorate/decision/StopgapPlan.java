@@ -20,7 +20,6 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Stopgaps;
 import org.quorate.state.Transition;
 import org.quorate.state.VersionedConfiguration;
-import org.quorate.transition.Readiness;
 
 /**
  * The decision of a node without a majority: that of the {@link Scheduler}, without all that the node may not
@@ -44,7 +43,7 @@ public record StopgapPlan(Optional<Transition> transition, Instant nextLook) {
         var kept = new LinkedHashMap<ActionId, Action>();
         for (var action : decision.transition().actions()) {
             if (action.work().subject().filter(id -> question.served().contains(id)).isPresent()
-                    && Readiness.runsOn(action.work()).equals(question.self())
+                    && action.work().runsOn().equals(question.self())
                     && kept.keySet().containsAll(action.after())) {
                 kept.put(action.id(), action);
             }

@@ -24,6 +24,8 @@ final class ActionStarter {
 
     /** A probe of usual urgency waits while this many actions of the node are running or queued. */
     static final int MOST_BEGUN = 256;
+    /** The rest is left to the next step, because no renewal reaches the guardian during one. */
+    static final int MOST_PER_STEP = 64;
 
     private ActionStarter() {}
 
@@ -37,13 +39,17 @@ final class ActionStarter {
 
         // Nothing is brought up until what was paused runs again, because it may depend on that.
         boolean isPausing = !ready.isEmpty() && PauseSteps.areUnderWay(step);
+        int begun = 0;
         for (var action : urgentFirst(ready)) {
-            if (!step.state.actions().hasSeen(action.id()) && !(isPausing && bringsUp(action.work()))) {
+            if (hasRoom(step, action) && !step.state.actions().hasSeen(action.id())
+                    && !(isPausing && bringsUp(action.work()))) {
                 consider(step, action);
-
+                if (step.state.actions().hasSeen(action.id()) && ++begun == MOST_PER_STEP) {
+                    step.hasMoreToDo = true;
+                    return;
+                }
             }
         }
-
     }
 
     private static boolean bringsUp(Work work) {
@@ -157,8 +163,7 @@ final class ActionStarter {
         }
 
         if (run.isProbe()) {
-            return hasRoomForProbe(step, action) && step.holdsLease()
-                    && !isBeingPromoted(step, run.resource())
+            return step.holdsLease() && !isBeingPromoted(step, run.resource())
                     && !Reunion.holdsBack(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
         }
         if (run.bringsDown()) {
@@ -190,8 +195,11 @@ final class ActionStarter {
      * Thousands of probes can be ready at once. They go to the executor a few at a time, because its queue is
      * limited, and a probe keeps its urgency once it is there.
      */
-    private static boolean hasRoomForProbe(NodeStep step, Action probe) {
-        return step.state.actions().begun().size() < switch (probe.urgency()) {
+    private static boolean hasRoom(NodeStep step, Action action) {
+        if (!(action.work() instanceof Run run && run.isProbe())) {
+            return true;
+        }
+        return step.state.actions().begun().size() < switch (action.urgency()) {
             case RECOVERY -> 4 * MOST_BEGUN;
             case USUAL -> MOST_BEGUN;
             case BACKGROUND -> MOST_BEGUN / 4;

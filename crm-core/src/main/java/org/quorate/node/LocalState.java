@@ -34,7 +34,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
         SortedMap<Long, RunningMonitor> monitors, Outbox outbox, Counters counters) {
 
     public LocalState {
-        monitors = Frozen.of(monitors);
+        monitors = Frozen.shared(monitors);
     }
 
     public static LocalState initial(Self self) {

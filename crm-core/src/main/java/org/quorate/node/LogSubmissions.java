@@ -52,7 +52,8 @@ final class LogSubmissions {
     }
 
     private static boolean isBusy(NodeStep step) {
-        return step.state.outbox().resultsOffered() >= MOST_PENDING && mayBatch(step);
+        return (Gathering.hasBacklog(step.state) || step.state.outbox().resultsOffered() >= MOST_PENDING)
+                && mayBatch(step);
     }
 
     private static boolean isBehindAnother(NodeStep step, Optional<ResourceId> resource) {

@@ -1,13 +1,13 @@
 package org.quorate.node;
 
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.RunningMonitor;
 import org.quorate.state.Action;
 import org.quorate.state.Command;
+import org.quorate.state.Frozen;
 import org.quorate.state.Work.Run;
 
 /**
@@ -27,9 +27,7 @@ final class Monitors {
     static void begin(NodeStep step, Action action, Run run, AgentCall call) {
         cancel(step, monitor -> monitor.resource().equals(run.resource()) && monitor.key().equals(run.key()));
         var ticket = step.ticket();
-        var monitors = new TreeMap<>(step.state.monitors());
-        monitors.put(ticket, new RunningMonitor(run.resource(), run.key(), action.id(), 0, List.of()));
-        step.state = step.state.withMonitors(monitors);
+        put(step, ticket, new RunningMonitor(run.resource(), run.key(), action.id(), 0, List.of()));
         step.add(new NodeEffect.StartMonitor(ticket, call, run.interval()));
     }
 
@@ -51,12 +49,10 @@ final class Monitors {
     }
 
     private static void cancel(NodeStep step, Predicate<RunningMonitor> which) {
-        var before = step.state.monitors();
-        var monitors = new TreeMap<>(before);
-        // Iterate over the unchanged map, because a removal can change the content of a TreeMap entry.
-        for (var entry : before.entrySet()) {
+        var monitors = Frozen.shared(step.state.monitors());
+        for (var entry : step.state.monitors().entrySet()) {
             if (which.test(entry.getValue())) {
-                monitors.remove(entry.getKey());
+                monitors = monitors.minus(entry.getKey());
                 step.add(new NodeEffect.CancelMonitor(entry.getKey()));
                 var actions = step.state.actions();
                 if (actions.begun().contains(entry.getValue().action())) {
@@ -82,9 +78,7 @@ final class Monitors {
     }
 
     private static void put(NodeStep step, long ticket, RunningMonitor monitor) {
-        var monitors = new TreeMap<>(step.state.monitors());
-        monitors.put(ticket, monitor);
-        step.state = step.state.withMonitors(monitors);
+        step.state = step.state.withMonitors(Frozen.shared(step.state.monitors()).plus(ticket, monitor));
     }
 
     /** Submits each monitor's changes one at a time, once the log has its first result. */

@@ -14,6 +14,8 @@ final class NodeStep {
 
     final Now now;
     LocalState state;
+    /** Whether work was left to the next step. */
+    boolean hasMoreToDo;
     private final List<NodeEffect> effects = new ArrayList<>();
 
     /** The state for which the holds were last computed; null if something else has changed them since. */

@@ -1,5 +1,6 @@
 package org.quorate.node;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -11,13 +12,17 @@ import org.quorate.state.NodeStatus.Presence;
 /** Computes when the node controller must next wake up without an event. */
 final class WakeUps {
 
+    /** Lets ordinary threads run between two steps of this real-time one. */
+    static final Duration BETWEEN_STEPS = Duration.ofMillis(20);
+
     private WakeUps() {}
 
     static Optional<NodeEffect> next(NodeStep step) {
         var state = step.state;
         var now = step.now;
         var times = Stream.of(retries(state), joining(state), holds(step), leaving(state, now),
-                state.graces().wakeUps(), StopgapSteps.wakeUps(state))
+                state.graces().wakeUps(), StopgapSteps.wakeUps(state),
+                step.hasMoreToDo ? LongStream.of(now.plus(BETWEEN_STEPS)) : LongStream.empty())
                 .flatMapToLong(stream -> stream);
         var first = times.min();
         return first.isPresent()

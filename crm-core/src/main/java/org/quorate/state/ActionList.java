@@ -7,15 +7,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
-/** The actions of a transition, sorted by id and indexed by resource. */
+/** The actions of a transition, sorted by id and indexed by resource and by node. */
 final class ActionList extends AbstractList<Action> implements RandomAccess {
 
     private final List<Action> actions;
-    /** Built on first use. Two threads may both build it, which is harmless. */
-    private @Nullable Map<ResourceId, List<Action>> byResource;
+    /** The indexes are built on first use. Two threads may both build one, which is harmless. */
+    private volatile @Nullable Map<ResourceId, List<Action>> byResource;
+    private volatile @Nullable Map<NodeName, List<Action>> byNode;
 
     private ActionList(List<Action> actions) {
         this.actions = actions;
@@ -40,6 +43,15 @@ final class ActionList extends AbstractList<Action> implements RandomAccess {
             byResource = known;
         }
         return known.getOrDefault(resource, List.of());
+    }
+
+    List<Action> on(NodeName node) {
+        var known = byNode;
+        if (known == null) {
+            known = actions.stream().collect(Collectors.groupingBy(action -> action.work().runsOn()));
+            byNode = known;
+        }
+        return known.getOrDefault(node, List.of());
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.membership.NodeName;
 
 /**
  * Finds the actions of the adopted transition that may be running. Such an action has not ended, and its
@@ -50,25 +49,16 @@ public final class InFlight {
             return ending.get() == Progress.Ending.SUCCEEDED;
         }
         return state.progress().transition().action(prerequisite)
-                .filter(before -> runsOn(before.work()).equals(runsOn(action.work())) && mayRun(before))
+                .filter(before -> before.work().runsOn().equals(action.work().runsOn()) && mayRun(before))
                 .isPresent();
     }
 
     private boolean isOfMember(Work work) {
-        var status = state.nodes().get(runsOn(work));
+        var status = state.nodes().get(work.runsOn());
         return status != null && status.isMember() && switch (work) {
             case Work.Run run -> run.incarnation().equals(status.incarnation());
             case Work.Cancel cancel -> cancel.incarnation().equals(status.incarnation());
             case Work.Fence _ -> true;
-        };
-    }
-
-    /** The node that carries an action out. */
-    static NodeName runsOn(Work work) {
-        return switch (work) {
-            case Work.Run run -> run.node();
-            case Work.Cancel cancel -> cancel.node();
-            case Work.Fence fence -> fence.by();
         };
     }
 

@@ -83,7 +83,7 @@ final class Results {
     }
 
     private static boolean isOf(Work work, Command.ActionResult result) {
-        return InFlight.runsOn(work).equals(result.node()) && switch (work) {
+        return work.runsOn().equals(result.node()) && switch (work) {
             case Run run -> run.incarnation().equals(result.incarnation());
             case Work.Cancel cancel -> cancel.incarnation().equals(result.incarnation());
             case Work.Fence _ -> true;

@@ -3,6 +3,7 @@ package org.quorate.state;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /**
@@ -23,6 +24,11 @@ public record Transition(long id, long basedOn, Instant computedAt, List<Action>
     /** The actions of a resource, sorted by id. */
     public List<Action> with(ResourceId resource) {
         return ActionList.of(actions).with(resource);
+    }
+
+    /** The actions that a node carries out, sorted by id. */
+    public List<Action> on(NodeName node) {
+        return ActionList.of(actions).on(node);
     }
 
     /** Finds an action by binary search. */

@@ -23,6 +23,15 @@ public sealed interface Work {
         };
     }
 
+    /** The node that carries the action out. */
+    default NodeName runsOn() {
+        return switch (this) {
+            case Run run -> run.node();
+            case Cancel cancel -> cancel.node();
+            case Fence fence -> fence.by();
+        };
+    }
+
     /**
      * Runs an operation of a resource on a node. A monitor without an interval is a probe. A monitor with an
      * interval starts to recur, and its action ends with the first result.

@@ -36,8 +36,8 @@ public final class Readiness {
             Set<ActionId> endedLocally, Set<ActionId> failedLocally) {
         var progress = state.progress();
         var ready = new ArrayList<Action>();
-        for (var action : progress.transition().actions()) {
-            if (!isOf(action.work(), node, incarnation) || progress.hasEnded(action)
+        for (var action : progress.transition().on(node)) {
+            if (!isOf(action.work(), incarnation) || progress.hasEnded(action)
                     || endedLocally.contains(action.id()) || failedLocally.contains(action.id())) {
                 continue;
             }
@@ -113,20 +113,11 @@ public final class Readiness {
         sorted.add(action);
     }
 
-    /** The node that carries an action out. */
-    public static NodeName runsOn(Work work) {
+    private static boolean isOf(Work work, Incarnation incarnation) {
         return switch (work) {
-            case Work.Run run -> run.node();
-            case Work.Cancel cancel -> cancel.node();
-            case Work.Fence fence -> fence.by();
-        };
-    }
-
-    private static boolean isOf(Work work, NodeName node, Incarnation incarnation) {
-        return switch (work) {
-            case Work.Run run -> run.node().equals(node) && run.incarnation().equals(incarnation);
-            case Work.Cancel cancel -> cancel.node().equals(node) && cancel.incarnation().equals(incarnation);
-            case Work.Fence fence -> fence.by().equals(node);
+            case Work.Run run -> run.incarnation().equals(incarnation);
+            case Work.Cancel cancel -> cancel.incarnation().equals(incarnation);
+            case Work.Fence _ -> true;
         };
     }
 

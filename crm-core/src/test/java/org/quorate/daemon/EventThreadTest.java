@@ -3,7 +3,6 @@ package org.quorate.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -17,7 +16,7 @@ class EventThreadTest {
 
     private final List<String> handled = new CopyOnWriteArrayList<>();
     private final EventThread<String> thread = new EventThread<>("test", System::nanoTime,
-            new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}));
+            new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, "timer"));
 
     @AfterEach
     void close() {
@@ -41,32 +40,10 @@ class EventThreadTest {
     }
 
     @Test
-    void whatCanWaitIsHandledWithTheNextEventThatCannot() {
-        var batches = new CopyOnWriteArrayList<List<String>>();
-        // Seen from the thread, the events are an hour ahead. So no wait ends by itself.
-        var test = Thread.currentThread();
-        try (var gathering = new EventThread<String>("gathering",
-                () -> Thread.currentThread().equals(test) ? Duration.ofHours(1).toNanos() : 0,
-                new EventThread.Work<>(() -> ThreadPriority.NONE, batches::add, () -> {},
-                        event -> event.equals("result") && handled.add(event)))) {
-            gathering.start();
-            gathering.offer("result");
-            await().until(() -> !handled.isEmpty());
-            gathering.offer("renewal");
-
-            await().untilAsserted(() -> assertThat(batches).containsExactly(List.of("result", "renewal")));
-        }
-    }
-
-    @Test
-    void whatCanWaitIsHandledAloneInTheEnd() {
-        try (var gathering = new EventThread<String>("gathering", System::nanoTime,
-                new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}, _ -> true))) {
-            gathering.start();
-            gathering.offer("result");
-
-            await().untilAsserted(() -> assertThat(handled).containsExactly("result"));
-        }
+    void aWaitingRenewalComesBeforeAnOverdueTimer() {
+        thread.wakeAt(System.nanoTime());
+        thread.offer("renewal");
+        expect("renewal", "timer");
     }
 
     @Test
@@ -79,7 +56,7 @@ class EventThreadTest {
             return System.nanoTime();
         };
         try (var loop = new EventThread<String>("loop", clock,
-                new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, () -> {}))) {
+                new EventThread.Work<>(() -> ThreadPriority.NONE, handled::addAll, "timer"))) {
             loop.start();
             Thread.startVirtualThread(() -> loop.offer("result"));
             await().until(stalled::hasQueuedThreads);

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
-import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.state.Action;
 import org.quorate.state.Applied;
 import org.quorate.state.Apply;
@@ -122,7 +122,7 @@ final class Playback {
     }
 
     private void carryOut(Action action) {
-        var node = Readiness.runsOn(action.work());
+        var node = action.work().runsOn();
         var exit = switch (action.work()) {
             case Work.Run run -> world.run(run);
             case Work.Fence fence -> world.run(fence);

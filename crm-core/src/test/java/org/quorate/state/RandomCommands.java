@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.quorate.decision.Scheduler;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.ConfigurationEdit;
-import org.quorate.decision.Scheduler;
 
 /** Random commands from a seed, valid and invalid. They use few names, so that they interact. */
 final class RandomCommands {
@@ -110,7 +110,7 @@ final class RandomCommands {
             return Story.joined(node(), incarnation(1));
         }
         var action = from.get(random.nextInt(from.size()));
-        var node = random.nextInt(20) == 0 ? n(node()) : InFlight.runsOn(action.work());
+        var node = random.nextInt(20) == 0 ? n(node()) : action.work().runsOn();
         var known = story.state().nodes().get(node);
         var incarnation = known == null ? new Incarnation(1) : known.incarnation();
         var exit = EXITS.get(random.nextInt(EXITS.size()));

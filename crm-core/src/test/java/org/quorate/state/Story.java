@@ -141,7 +141,7 @@ public final class Story {
     }
 
     public static Command.ActionResult result(Action action, int exit) {
-        var node = InFlight.runsOn(action.work());
+        var node = action.work().runsOn();
         var incarnation = switch (action.work()) {
             case Work.Run run -> run.incarnation();
             case Work.Cancel cancel -> cancel.incarnation();

@@ -1,15 +1,14 @@
 package org.quorate.decision.ordering;
 
-import org.quorate.agent.Urgency;
-import org.quorate.membership.NodeName;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.transition.Readiness;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.quorate.agent.Urgency;
+import org.quorate.membership.NodeName;
+import org.quorate.state.Action;
+import org.quorate.state.ActionId;
 
 /** Chooses the actions of a large plan that go into the next transition. The rest follow in later ones. */
 public final class Portion {
@@ -47,7 +46,7 @@ public final class Portion {
 
     private void consider(Action action) {
         boolean isInExcess = action.urgency() == Urgency.BACKGROUND
-                && background.merge(Readiness.runsOn(action.work()), 1, Integer::sum) > MOST_BACKGROUND;
+                && background.merge(action.work().runsOn(), 1, Integer::sum) > MOST_BACKGROUND;
         if (action.id().transition() != transition) {
             chosen.add(action.id());
         } else if (!isInExcess && added < MOST_NEW && action.after().stream()

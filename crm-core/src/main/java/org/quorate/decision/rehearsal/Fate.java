@@ -12,7 +12,6 @@ import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Work;
-import org.quorate.transition.Readiness;
 
 /**
  * What becomes of a service: of a resource, group or clone that serves now.
@@ -86,7 +85,7 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
         var configuration = before.configuration();
         var own = timeline.stream().filter(timed -> timed.work() instanceof Work.Run run
                 && configuration.topOf(run.resource()).equals(service)).toList();
-        var touched = own.stream().map(timed -> Readiness.runsOn(timed.work())).toList();
+        var touched = own.stream().map(timed -> timed.work().runsOn()).toList();
         var rising = own.stream()
                 .filter(timed -> timed.work() instanceof Work.Run run && !run.bringsDown()
                         && places.contains(run.node()))

@@ -27,7 +27,6 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Transition;
 import org.quorate.state.Work;
 import org.quorate.state.Work.Run;
-import org.quorate.transition.Readiness;
 
 /**
  * Plays the cluster's next transitions on a copy of its state. Agents and fence devices succeed unless a
@@ -152,7 +151,7 @@ public final class Rehearsal {
     }
 
     private void end(Action action) {
-        var node = Readiness.runsOn(action.work());
+        var node = action.work().runsOn();
         int exit = action.work() instanceof Run run
                 ? exitOf(action, run)
                 : (action.work() instanceof Work.Fence fence && !works(fence.device(), fence.target())

@@ -57,8 +57,8 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
     SortedSet<ResourceId> pending(Predicate<Run> isMeant) {
         var pending = new TreeSet<ResourceId>();
         var progress = cluster.progress();
-        for (var action : progress.transition().actions()) {
-            if (action.work() instanceof Run run && isMeant.test(run) && run.node().equals(node)
+        for (var action : progress.transition().on(node)) {
+            if (action.work() instanceof Run run && isMeant.test(run)
                     && run.incarnation().equals(incarnation) && !progress.hasEnded(action)) {
                 pending.add(run.resource());
             }
