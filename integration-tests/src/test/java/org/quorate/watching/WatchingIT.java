@@ -212,6 +212,11 @@ class WatchingIT {
     }
 
     @Test
+    void aMistypedDrillIsNamed() throws IOException {
+        assertRefused(test.cluster().crm(first, "drill", "silense", first.name()), "no drill 'silense'");
+    }
+
+    @Test
     void noDrillBeginsThatCouldGetTheShellsOwnNodeFenced() throws IOException {
         cluster.crm("-w configure primitive data ocf:quorate:Dummy meta isolation=fence");
         try {

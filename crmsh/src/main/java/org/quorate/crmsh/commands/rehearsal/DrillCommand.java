@@ -36,9 +36,12 @@ public record DrillCommand(Session session) {
 
     public void run(Arguments arguments) {
         var options = new CommandOptions(arguments, "--check=", "--yes -y");
-        var mishap = options.words().stream().findFirst().flatMap(word -> EnumWords.parse(Mishap.class, word))
-                .filter(_ -> options.words().size() == 2)
-                .orElseThrow(() -> Refusal.usage("usage: crm drill " + USAGE));
+        if (options.words().size() != 2) {
+            throw Refusal.usage("usage: crm drill " + USAGE);
+        }
+        var kind = options.words().getFirst();
+        var mishap = EnumWords.parse(Mishap.class, kind).orElseThrow(
+                () -> Refusal.usage("there is no drill '" + kind + "'; usage: crm drill " + USAGE));
         var request = Json.object().put("mishap", EnumWords.word(mishap)).put("target",
                 options.words().getLast());
         var plan = session.api().ask("/v1/drill", request);
