@@ -42,6 +42,7 @@ class CalmIT {
 
             assertThat(outcome.breaches()).as(String.join("\n", outcome.report())).isEmpty();
             agentsAreOrdinary(calm.test());
+            theLogIsAppliedAtTheDcsPriority(calm.test());
         }
     }
 
@@ -56,6 +57,15 @@ class CalmIT {
         assertThat(policy(heartbeat)).isEqualTo(priority.equals("real-time") ? ROUND_ROBIN : ORDINARY);
         assertThat(policy(server)).isEqualTo(ORDINARY);
         assertThat(niceness(server)).isEqualTo(niceness(node.exec("cat", "/proc/self/stat").text()));
+    }
+
+    /** The kernel keeps only the beginning of the names of Ratis' threads, such as {@code 233edac7-n3-1@g}. */
+    private static void theLogIsAppliedAtTheDcsPriority(ClusterUnderTest test) throws IOException {
+        var threads = test.active("web").exec("sh", "-c", "cat /proc/[0-9]*/task/*/stat 2>/dev/null").text()
+                .lines().toList();
+        var dc = threads.stream().filter(stat -> stat.contains("(quorate-dc)")).findFirst().orElseThrow();
+
+        assertThat(threads).anyMatch(stat -> stat.contains("@") && niceness(stat) == niceness(dc));
     }
 
     private static int policy(String stat) {

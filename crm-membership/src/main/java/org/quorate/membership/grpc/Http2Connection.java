@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,6 +36,9 @@ final class Http2Connection {
     private static final int LONGEST_HEADERS_BYTES = 64 << 10;
     private static final int GREETING_LIMIT_MS = 20_000;
     private static final int KEEPALIVE_SECONDS = 120;
+    /** The preferred one first: the C1 compiler does not use the processor's AES instructions. */
+    private static final List<String> CIPHERS = List.of("TLS_CHACHA20_POLY1305_SHA256",
+            "TLS_AES_128_GCM_SHA256");
 
     /** Which end this is. */
     enum Side {
@@ -110,7 +114,9 @@ final class Http2Connection {
         var socket = (SSLSocket) tls.get().getSocketFactory().createSocket(tcp, peerHost, tcp.getPort(),
                 true);
         socket.setUseClientMode(side == Side.CLIENT);
-        var parameters = new SSLParameters(new String[]{"TLS_AES_128_GCM_SHA256"}, new String[]{"TLSv1.3"});
+        var allowed = List.of(socket.getEnabledCipherSuites());
+        var parameters = new SSLParameters(CIPHERS.stream().filter(allowed::contains).toArray(String[]::new),
+                new String[]{"TLSv1.3"});
         parameters.setApplicationProtocols(new String[]{"h2"});
         parameters.setNeedClientAuth(true);
         socket.setSSLParameters(parameters);
