@@ -51,8 +51,10 @@ sealed interface NetworkFault extends Fault {
 
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            for (var other : Fault.others(test, victim)) {
-                victim.healTowards(other);
+            for (var other : test.lab().nodes()) {
+                if (!other.equals(victim)) {
+                    victim.healTowards(other);
+                }
             }
         }
     }
@@ -67,11 +69,11 @@ sealed interface NetworkFault extends Fault {
             other.cutTowards(victim);
         }
 
+        /** Heals every link of the node, because other nodes may be alive now than at the cut. */
         @Override
         public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            var other = Fault.others(test, victim).getFirst();
-            victim.healTowards(other);
-            other.healTowards(victim);
+            new Mute().heal(test, victim);
+            new Deaf().heal(test, victim);
         }
     }
 

@@ -149,9 +149,9 @@ final class SecureTransport {
                 send(peer, stranger, new Frame.Challenge(nonce), link);
             case ReplayGuard.Stranger _ -> notices.tell("stranger " + frame.from(),
                     "heartbeats under the name of node " + frame.from()
-                            + " come from a process that does not answer there: two nodes with "
-                            + "one name, or recorded"
-                            + " heartbeats sent again; refused",
+                            + " come from a process that does not answer there: a firewall or a link "
+                            + "that works only one way, two nodes with one name, or recorded heartbeats "
+                            + "sent again; refused",
                     now);
         }
         return Optional.empty();
