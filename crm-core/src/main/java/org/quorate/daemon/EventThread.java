@@ -48,8 +48,7 @@ final class EventThread<E> implements AutoCloseable {
      *
      * @param priority raises the calling thread's priority and returns what it got
      * @param events handles a batch, in order
-     * @param woken the timer's event. It comes last in its batch, so that a renewal that has waited during a
-     *     long step counts before the old lease's end does
+     * @param woken the timer's event. It comes last in a batch with the events that wait by then
      */
     record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, E woken) {}
 

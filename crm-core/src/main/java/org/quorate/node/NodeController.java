@@ -51,6 +51,9 @@ public final class NodeController {
         var step = new NodeStep(before, now);
         HoldUpdates.inherit(step);
         GraceTimers.interrupt(step);
+        if (events.size() > 1 && events.getLast() instanceof NodeEvent.Woken) {
+            meetDeadlines(step, events);
+        }
         events.forEach(event -> react(step, event));
         Joining.advance(step);
 
@@ -71,6 +74,19 @@ public final class NodeController {
         GuardEffects.instruct(before, step.state, effects);
         WakeUps.next(step).ifPresent(effects::add);
         return new Step(step.state, effects);
+    }
+
+    /**
+     * An overdue deadline comes before the events that have waited, so that a start that was refused as too
+     * late counts as no failure. Only renewals come first, unless the guardian's time has passed too.
+     */
+    private static void meetDeadlines(NodeStep step, List<NodeEvent> waiting) {
+        if (step.now.bootNanos() < step.holds().base()) {
+            waiting.stream().takeWhile(event -> !(event instanceof NodeEvent.LeaseEnded))
+                    .filter(NodeEvent.LeaseHeld.class::isInstance).forEach(renewal -> react(step, renewal));
+            HoldUpdates.refresh(step);
+        }
+        IsolationPhase.advance(step);
     }
 
     private static void react(NodeStep step, NodeEvent event) {

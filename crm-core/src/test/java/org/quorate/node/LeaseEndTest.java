@@ -16,6 +16,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
@@ -58,6 +59,28 @@ class LeaseEndTest {
         assertThat(node.isolated()).isEmpty();
         node.pass(Duration.ofMillis(1));
         assertThat(node.isolated()).isEqualTo("db");
+    }
+
+    @Test
+    void aRenewalThatWaitedDuringALongStepCountsBeforeTheTimer() {
+        node.running("db");
+        node.now += OneNode.GUARDED - 1;
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + OneNode.LEASE.toNanos()), new NodeEvent.Woken());
+        assertThat(node.isolated()).isEmpty();
+        assertThat(node.guard("db")).isEqualTo(node.now + OneNode.GUARDED);
+    }
+
+    @Test
+    void afterTheGuardiansTimeNeitherARenewalNorARefusedStartCounts() {
+        story.adopt(Story.fresh(Story.start("n1", 1, "db")));
+        node.observeState();
+        node.now += OneNode.GUARDED;
+        node.tell(new NodeEvent.LeaseHeld(i(1), node.now + OneNode.LEASE.toNanos()),
+                new NodeEvent.ActionEnded(story.action(1).id(), new AgentOutcome.CouldNotRun("too late"),
+                        Duration.ZERO),
+                new NodeEvent.Woken());
+        assertThat(node.isolated()).isEqualTo("db");
+        assertThat(node.submitted()).isEmpty();
     }
 
     @Test

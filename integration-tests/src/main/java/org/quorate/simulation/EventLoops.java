@@ -112,9 +112,12 @@ final class EventLoops {
         }
     }
 
-    /** SimulatedProcesses all queued events as one batch. */
     private void drainAll() {
         draining = false;
+        handleAsOneBatch();
+    }
+
+    private void handleAsOneBatch() {
         gathering = true;
         while (!queue.isEmpty()) {
             queue.remove().run();
@@ -180,7 +183,8 @@ final class EventLoops {
         daemon.life().at(machine.clock().worldAt(when), () -> {
             if (nodeWake == when) {
                 nodeWake = NEVER;
-                step(List.of(new NodeEvent.Woken()));
+                queue.add(() -> hear(new NodeEvent.Woken()));
+                handleAsOneBatch();
             }
         });
     }

@@ -59,7 +59,7 @@ class CalmIT {
         assertThat(niceness(server)).isEqualTo(niceness(node.exec("cat", "/proc/self/stat").text()));
     }
 
-    /** The kernel keeps only the beginning of the names of Ratis' threads, such as {@code 233edac7-n3-1@g}. */
+    /** The kernel keeps only the start of the names of Ratis' threads, such as {@code 233edac7-n3-1@g}. */
     private static void theLogIsAppliedAtTheDcsPriority(ClusterUnderTest test) throws IOException {
         var threads = test.active("web").exec("sh", "-c", "cat /proc/[0-9]*/task/*/stat 2>/dev/null").text()
                 .lines().toList();
