@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.faults.FaultScenario.Victim;
 import org.quorate.inventory.Listed;
 
-/** Runs the chosen scenarios in sequence on one cluster. */
+/** Runs the chosen scenarios in sequence on one cluster. A failed one leaves the next a new cluster. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class ClusterUnderFaults {
 
@@ -21,6 +21,7 @@ abstract class ClusterUnderFaults {
     private final List<String> arbiters;
     private final List<Victim> victims;
     private FaultRun run;
+    private boolean isSpoiled;
 
     ClusterUnderFaults(List<String> nodes, List<String> arbiters, List<Victim> victims) {
         this.nodes = nodes;
@@ -50,9 +51,15 @@ abstract class ClusterUnderFaults {
     @MethodSource("scenarios")
     @Timeout(value = 4, unit = TimeUnit.MINUTES)
     void neverTwoAndNothingLost(FaultScenario scenario) throws Exception {
+        if (isSpoiled) {
+            run.close();
+            start();
+        }
+        isSpoiled = true;
         var watch = Tally.OF_ALL.begin(scenario);
         try {
             watch.ended(run.run(scenario));
+            isSpoiled = false;
         } finally {
             watch.close();
         }

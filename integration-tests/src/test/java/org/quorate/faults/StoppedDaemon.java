@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.OptionalInt;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
@@ -11,6 +12,7 @@ import org.quorate.crmsh.lab.LabNode;
 final class StoppedDaemon {
 
     private static final Duration GONE = Duration.ofSeconds(5);
+    private static final OptionalInt KILLED = OptionalInt.of(137);
 
     private StoppedDaemon() {}
 
@@ -24,8 +26,14 @@ final class StoppedDaemon {
     /** Checks that the daemon refuses to start, with one line that says what is wrong and what to type. */
     static void mustRefuse(ClusterUnderTest test, LabNode node) throws IOException {
         int said = test.log(node).length();
-        var daemon = test.startDaemon(node);
-        assertThat(daemon.waitFor(ClusterUnderTest.RECOVERY)).as("refuses to run").hasValue(1);
+        var exit = test.startDaemon(node).waitFor(ClusterUnderTest.RECOVERY);
+        if (exit.equals(KILLED) && test.lab().nodes().size() == 2) {
+            test.awaitView("the peer has fenced it during its start, and turned it on again",
+                    ClusterUnderTest.RECOVERY, view -> !view.isMember(node.name()) && node.isAlive());
+            said = test.log(node).length();
+            exit = test.startDaemon(node).waitFor(ClusterUnderTest.RECOVERY);
+        }
+        assertThat(exit).as("refuses to run").hasValue(1);
         assertThat(test.log(node).substring(said).lines())
                 .filteredOn(line -> line.startsWith("quorated: ")).as("what to do").singleElement().asString()
                 .contains("crm cluster replace", "quorated rejoin");
