@@ -90,6 +90,11 @@
             <showWarnings>true</showWarnings>
             <!-- Inline string concatenation, because building its call sites slows start-up. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
+            <!-- The compiler ends before optimizing it has paid off. -->
+            <compilerArgs>
+              <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <arg>-J-XX:+UseParallelGC</arg>
+            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -211,7 +216,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Every build but ./crm's own checks the code while it compiles. -->
+      <!-- Every build without -Dquick checks the code while it compiles. -->
       <id>checks</id>
       <activation><property><name>!quick</name></property></activation>
       <build>

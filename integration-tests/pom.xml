@@ -11,7 +11,8 @@
   <!-- The simulator uses every core by itself, and runs long enough for the optimizing compiler. -->
   <properties>
     <test.forks>1</test.forks>
-    <test.jvm.unit>-XX:+UseParallelGC</test.jvm.unit>
+    <!-- With its usual inlining, the optimizing compiler takes a third of the simulator's first minutes. -->
+    <test.jvm.unit>-XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</test.jvm.unit>
     <clusters.at.once>2</clusters.at.once>
   </properties>
   <dependencies>
