@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.agent.AgentOutcome;
-import org.quorate.membership.Incarnation;
-import org.quorate.membership.NodeName;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Phase;
@@ -60,14 +58,6 @@ final class ActionStarter {
         var sorted = new ArrayList<>(actions);
         sorted.sort((one, other) -> one.urgency().compareTo(other.urgency()));
         return sorted;
-    }
-
-    static boolean isFor(Work work, NodeName node, Incarnation mine) {
-        return switch (work) {
-            case Run run -> run.node().equals(node) && run.incarnation().equals(mine);
-            case Work.Cancel cancel -> cancel.node().equals(node) && cancel.incarnation().equals(mine);
-            case Work.Fence fence -> fence.by().equals(node);
-        };
     }
 
     private static void consider(NodeStep step, Action action) {

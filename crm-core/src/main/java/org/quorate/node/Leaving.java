@@ -172,6 +172,6 @@ public final class Leaving {
         var progress = held.cluster().progress();
         return Stream.concat(held.here().stream(), held.arriving()).allMatch(held::isLeftAlone)
                 && progress.transition().actions().stream().noneMatch(action -> !progress.hasEnded(action)
-                        && ActionStarter.isFor(action.work(), held.node(), held.incarnation()));
+                        && action.work().isFor(held.node(), held.incarnation()));
     }
 }

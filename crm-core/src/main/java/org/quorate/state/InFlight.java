@@ -55,11 +55,7 @@ public final class InFlight {
 
     private boolean isOfMember(Work work) {
         var status = state.nodes().get(work.runsOn());
-        return status != null && status.isMember() && switch (work) {
-            case Work.Run run -> run.incarnation().equals(status.incarnation());
-            case Work.Cancel cancel -> cancel.incarnation().equals(status.incarnation());
-            case Work.Fence _ -> true;
-        };
+        return status != null && status.isMember() && work.isFor(work.runsOn(), status.incarnation());
     }
 
     /**

@@ -1,10 +1,10 @@
 package org.quorate.state;
 
-import java.util.stream.Stream;
-import java.util.Optional;
 import java.util.ArrayList;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.DataPosition;
@@ -211,19 +211,11 @@ final class Presences {
         after = Owners.everywhere(after, status -> Requests.withoutMovesTo(status.without(node), node));
         var progress = after.progress();
         for (var action : progress.transition().actions()) {
-            if (!progress.hasEnded(action) && runsOn(action.work(), node, incarnation)) {
+            if (!progress.hasEnded(action) && action.work().isFor(node, incarnation)) {
                 progress = progress.with(action.id(), Progress.Ending.ABANDONED);
             }
         }
         return after.withProgress(progress);
-    }
-
-    private static boolean runsOn(Work work, NodeName node, Incarnation incarnation) {
-        return switch (work) {
-            case Work.Run run -> run.node().equals(node) && run.incarnation().equals(incarnation);
-            case Work.Cancel cancel -> cancel.node().equals(node) && cancel.incarnation().equals(incarnation);
-            case Work.Fence fence -> fence.by().equals(node);
-        };
     }
 
     static String unknown(ClusterState state, NodeName node) {

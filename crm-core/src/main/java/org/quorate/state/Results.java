@@ -41,7 +41,7 @@ final class Results {
             return Applied.refused(state, "action " + result.action(),
                     "incarnation " + result.incarnation() + " of " + result.node() + " is not a member");
         }
-        if (!isOf(found.get().work(), result)) {
+        if (!found.get().work().isFor(result.node(), result.incarnation())) {
             return Applied.refused(state, "action " + result.action(),
                     "is not for incarnation " + result.incarnation() + " of " + result.node());
         }
@@ -80,14 +80,6 @@ final class Results {
             return isRelevant ? Applied.relevant(state) : Applied.noted(state);
         }
         return problems.isEmpty() ? Applied.duplicate(state) : Applied.refused(state, problems);
-    }
-
-    private static boolean isOf(Work work, Command.ActionResult result) {
-        return work.runsOn().equals(result.node()) && switch (work) {
-            case Run run -> run.incarnation().equals(result.incarnation());
-            case Work.Cancel cancel -> cancel.incarnation().equals(result.incarnation());
-            case Work.Fence _ -> true;
-        };
     }
 
     /**

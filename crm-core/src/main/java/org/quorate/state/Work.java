@@ -32,6 +32,15 @@ public sealed interface Work {
         };
     }
 
+    /** Whether that incarnation carries the action out. Any incarnation of its node may fence. */
+    default boolean isFor(NodeName node, Incarnation incarnation) {
+        return runsOn().equals(node) && switch (this) {
+            case Run run -> run.incarnation().equals(incarnation);
+            case Cancel cancel -> cancel.incarnation().equals(incarnation);
+            case Fence _ -> true;
+        };
+    }
+
     /**
      * Runs an operation of a resource on a node. A monitor without an interval is a probe. A monitor with an
      * interval starts to recur, and its action ends with the first result.

@@ -37,7 +37,7 @@ public final class Readiness {
         var progress = state.progress();
         var ready = new ArrayList<Action>();
         for (var action : progress.transition().on(node)) {
-            if (!isOf(action.work(), incarnation) || progress.hasEnded(action)
+            if (!action.work().isFor(node, incarnation) || progress.hasEnded(action)
                     || endedLocally.contains(action.id()) || failedLocally.contains(action.id())) {
                 continue;
             }
@@ -111,14 +111,6 @@ public final class Readiness {
             }
         }
         sorted.add(action);
-    }
-
-    private static boolean isOf(Work work, Incarnation incarnation) {
-        return switch (work) {
-            case Work.Run run -> run.incarnation().equals(incarnation);
-            case Work.Cancel cancel -> cancel.incarnation().equals(incarnation);
-            case Work.Fence _ -> true;
-        };
     }
 
     private static Map<ActionId, Action> index(Progress progress) {
