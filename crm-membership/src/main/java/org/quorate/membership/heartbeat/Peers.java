@@ -13,8 +13,8 @@ import org.quorate.membership.NodeName;
 /** The addresses and sessions of the other nodes. Only the heartbeat thread uses this. */
 final class Peers {
 
-    /** One other node: its address on each link, and its session. */
-    record Peer(NodeName name, List<InetSocketAddress> addresses, ReplayGuard session) {}
+    /** One other node: its address on each link, its session and its clock. */
+    record Peer(NodeName name, List<InetSocketAddress> addresses, ReplayGuard session, ClockSkew skew) {}
 
     private final NodeName self;
     private final int links;
@@ -35,7 +35,7 @@ final class Peers {
             if (known != null && known.addresses().equals(addresses)) {
                 changed.put(name, known);
             } else if (!name.equals(self) && addresses.size() == links) {
-                changed.put(name, new Peer(name, addresses, newSession.get()));
+                changed.put(name, new Peer(name, addresses, newSession.get(), new ClockSkew()));
             }
         });
         peers = changed;

@@ -21,8 +21,6 @@ final class SecureTransport {
 
     static final int EVERY_LINK = -1;
 
-    /** Clock skew above this is reported. */
-    private static final long MAX_CLOCK_SKEW_MS = 1000;
     private static final long MILLION = 1_000_000;
     private static final long OBJECTION_EVERY = 1_000_000_000L;
 
@@ -135,7 +133,7 @@ final class SecureTransport {
         switch (peer.session().admit(frame, now)) {
             case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
-                compareClocks(frame, now);
+                compareClocks(peer, frame, now);
                 return frame.content() instanceof Frame.Core(var message, var trailer, var epochs)
                         && isRelated(frame.from(), epochs, now)
                                 ? Optional.of(new Verified(frame.from(), message, trailer))
@@ -172,9 +170,9 @@ final class SecureTransport {
                 peer -> send(peer, peer.session().life(), new Frame.Objection(text), EVERY_LINK));
     }
 
-    private void compareClocks(Frame frame, long now) {
+    private void compareClocks(Peers.Peer peer, Frame frame, long now) {
         long apart = wallClock.millis() - frame.wallMillis();
-        if (Math.abs(apart) > MAX_CLOCK_SKEW_MS) {
+        if (peer.skew().lasts(apart, now)) {
             notices.tell("clock " + frame.from(),
                     "the wall clocks of this node and node " + frame.from() + " are "
                             + Math.abs(apart) + " ms apart (" + (apart > 0 ? "this one" : "the other")

@@ -262,12 +262,13 @@ class HeartbeatsTest {
         peer.introduce();
 
         var ask = new Message.SilenceAsk(1, new Owner(N2, Incarnation.NONE));
-        peer.send(peer.seal(peer.wire, new Frame.Core(ask, ReplicaTrailer.NONE),
-                Instant.now().minusSeconds(5)));
 
-        await().atMost(LIMIT).until(() -> notices().stream()
-                .anyMatch(line -> line.contains("clocks") && line.contains("n2")
-                        && line.contains("this one is ahead")));
+        await().atMost(LIMIT).until(() -> {
+            peer.send(peer.seal(peer.wire, new Frame.Core(ask, ReplicaTrailer.NONE),
+                    Instant.now().minusSeconds(5)));
+            return notices().stream().anyMatch(line -> line.contains("clocks") && line.contains("n2")
+                    && line.contains("this one is ahead"));
+        });
     }
 
     @Test
