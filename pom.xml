@@ -35,7 +35,7 @@
     <dbus.version>5.2.2</dbus.version>
     <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
-    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
+    <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dquorate.several-nodes=true</test.jvm.flags>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <test.jvm.brief>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.brief>
     <test.jvm.unit>${test.jvm.brief}</test.jvm.unit>

@@ -75,6 +75,7 @@ final class Training {
             return Quorated.USAGE;
         }
         var folder = Path.of(args.getFirst()).toAbsolutePath();
+        System.setProperty(RealTime.SEVERAL_NODES, "true");
         var training = new Training();
         try {
             delete(folder);
@@ -89,8 +90,6 @@ final class Training {
             return Quorated.REFUSED;
         } finally {
             training.close(err);
-            // The VM thread records the classes at exit, and would starve a daemon on this machine.
-            RealTime.releaseVirtualMachine();
             delete(folder);
         }
     }

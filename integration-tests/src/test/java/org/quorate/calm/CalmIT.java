@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,11 +51,14 @@ class CalmIT {
     private static void agentsAreOrdinary(ClusterUnderTest test) throws IOException {
         var node = test.active("web");
         var priority = test.cluster().get(node, "/v1/metrics").orElseThrow().text("heartbeatPriority");
-        var heartbeat = node.exec("sh", "-c", "cat $(grep -lx heartbeat /proc/[0-9]*/task/*/comm"
-                + " | sed 's/comm$/stat/')").text().strip();
         var server = node.exec("cat", "/proc/" + test.webServerPid(node) + "/stat").text().strip();
 
-        assertThat(policy(heartbeat)).isEqualTo(priority.equals("real-time") ? ROUND_ROBIN : ORDINARY);
+        for (var thread : List.of("heartbeat", "VM Thread")) {
+            var stat = node.exec("sh", "-c", "cat $(grep -slx \"$0\" /proc/[0-9]*/task/*/comm"
+                    + " | sed 's/comm$/stat/')", thread).text().strip();
+            assertThat(policy(stat)).as(thread)
+                    .isEqualTo(priority.equals("real-time") ? ROUND_ROBIN : ORDINARY);
+        }
         assertThat(policy(server)).isEqualTo(ORDINARY);
         assertThat(niceness(server)).isEqualTo(niceness(node.exec("cat", "/proc/self/stat").text()));
     }

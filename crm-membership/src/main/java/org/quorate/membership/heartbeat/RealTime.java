@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * gets the lowest niceness. If that is refused too, the thread keeps its priority.
  *
  * <p>With one processor, only niceness is requested. The JVM waits for other threads by spinning in places,
- * and a real-time thread that spins keeps the awaited thread off the only processor.
+ * and a real-time thread that spins keeps the awaited thread off the only processor. The same holds for
+ * a JVM with {@link #SEVERAL_NODES}: their threads reach such a place together, and take every processor.
  */
 public final class RealTime {
 
@@ -45,6 +46,8 @@ public final class RealTime {
 
     /** The highest priority requested. RLIMIT_RTPRIO must allow it. */
     public static final int HIGHEST = Level.HEARTBEATS.priority;
+    /** A system property. It is true in a JVM that runs more than one node: a test or a training run. */
+    public static final String SEVERAL_NODES = "quorate.several-nodes";
 
     private static final Logger LOG = LoggerFactory.getLogger(RealTime.class);
     private static final Map<String, Long> SCHED_SETSCHEDULER = Map.of("amd64", 144L, "aarch64", 119L);
@@ -65,7 +68,9 @@ public final class RealTime {
 
     /** Requests real-time priority for the calling thread and returns the priority granted. */
     public static ThreadPriority askForThisThread(Level level) {
-        return ask(CALLING_THREAD, level, LIBC);
+        return Boolean.getBoolean(SEVERAL_NODES)
+                ? favour(CALLING_THREAD, LOWEST_NICENESS, LIBC)
+                : ask(CALLING_THREAD, level, LIBC);
     }
 
     /**
@@ -76,15 +81,13 @@ public final class RealTime {
         return favour(CALLING_THREAD, COMPUTING_NICENESS, LIBC);
     }
 
-    /** Requests real-time priority for HotSpot's VM thread and returns the priority granted. */
+    /**
+     * Requests real-time priority for HotSpot's VM thread and returns the priority granted. With several
+     * nodes it gets none, because it ends a training run with seconds of work.
+     */
     static ThreadPriority askForVirtualMachine() {
-        return virtualMachine().map(thread -> ask(thread, Level.HEARTBEATS, LIBC))
-                .orElse(ThreadPriority.NONE);
-    }
-
-    /** Takes real-time priority from the VM thread, before it is given work that takes seconds. */
-    public static void releaseVirtualMachine() {
-        virtualMachine().ifPresent(thread -> schedule(thread, SCHED_OTHER, 0, LIBC));
+        return virtualMachine().filter(_ -> !Boolean.getBoolean(SEVERAL_NODES))
+                .map(thread -> ask(thread, Level.HEARTBEATS, LIBC)).orElse(ThreadPriority.NONE);
     }
 
     static Optional<Integer> virtualMachine() {

@@ -87,18 +87,12 @@ class RealTimeTest {
     }
 
     @Test
-    void theThreadOfTheVirtualMachineIsFound() {
-        var own = afterAsking(RealTime.Level.HEARTBEATS, ThreadScheduling::ofThisThread).given();
+    void aJvmOfTestsHasNoRealTimeThreads() throws IOException {
+        var asked = onNewThread(() -> new Asked(RealTime.askForThisThread(RealTime.Level.HEARTBEATS),
+                ThreadScheduling.ofThisThread()));
 
-        assertThat(RealTime.askForVirtualMachine()).isEqualTo(own);
-    }
-
-    @Test
-    void theThreadOfTheVirtualMachineCanGiveItsPriorityBack() throws IOException {
-        RealTime.askForVirtualMachine();
-
-        RealTime.releaseVirtualMachine();
-
+        assertThat(asked.scheduling().policy()).isZero();
+        assertThat(RealTime.askForVirtualMachine()).isEqualTo(ThreadPriority.NONE);
         var stat = Path.of("/proc/self/task/" + RealTime.virtualMachine().orElseThrow() + "/stat");
         assertThat(ThreadScheduling.of(Files.readString(stat)).policy()).isZero();
     }
@@ -112,7 +106,8 @@ class RealTimeTest {
     }
 
     private static Asked afterAsking(RealTime.Level level, Supplier<ThreadScheduling> look) {
-        return onNewThread(() -> new Asked(RealTime.askForThisThread(level), look.get()));
+        var libc = Linker.nativeLinker().defaultLookup();
+        return onNewThread(() -> new Asked(RealTime.ask(0, level, libc), look.get()));
     }
 
     private static <T> T onNewThread(Supplier<T> work) {
