@@ -7,6 +7,7 @@ import static java.lang.constant.ConstantDescs.CD_int;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassTransform;
@@ -15,6 +16,9 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.NestHostAttribute;
+import java.lang.classfile.attribute.NestMembersAttribute;
+import java.lang.classfile.attribute.RuntimeVisibleTypeAnnotationsAttribute;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
@@ -25,19 +29,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes out the code that javac leaves for the JVM to generate: switches over types, and the equals and
- * hashCode of records. See docs/design/build.md. It runs as a source file, so it uses only the JDK.
+ * Writes out the code that javac leaves for the JVM to generate: lambdas, switches over types, and the
+ * equals and hashCode of records. See docs/design/build.md. It runs from source, so it uses only the JDK.
  */
 public final class PlainBytecode {
 
     private static final ClassDesc OBJECTS = ClassDesc.of("java.util.Objects");
     private static final String PREFIX = "plain$";
+    private static final String CLASS = ".class";
 
     private final ClassFile files;
 
@@ -65,36 +73,80 @@ public final class PlainBytecode {
     }
 
     private void rewrite(File jar, Path target) throws IOException {
-        try (var from = new ZipFile(jar);
-                var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(target)))) {
+        var entries = new LinkedHashMap<String, byte[]>();
+        try (var from = new ZipFile(jar)) {
             for (var entry : Collections.list(from.entries())) {
-                var bytes = from.getInputStream(entry).readAllBytes();
-                to.putNextEntry(new ZipEntry(entry));
-                to.write(entry.getName().endsWith(".class") ? verified(rewrite(bytes)) : bytes);
+                entries.put(entry.getName(), from.getInputStream(entry).readAllBytes());
+            }
+        }
+        try (var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(target)))) {
+            for (var entry : rewrite(entries).entrySet()) {
+                to.putNextEntry(new ZipEntry(entry.getKey()));
+                to.write(entry.getValue());
             }
         }
     }
 
+    /** Takes and returns files by their paths. With a nested class, the outermost one must be among them. */
+    Map<String, byte[]> rewrite(Map<String, byte[]> entries) {
+        var lambdas = new ArrayList<LambdaClass>();
+        var written = new LinkedHashMap<>(entries);
+        written.replaceAll((path, bytes) -> path.endsWith(CLASS) ? rewrite(bytes, lambdas) : bytes);
+        lambdas.stream().collect(Collectors.groupingBy(LambdaClass::nestHost)).forEach(
+                (host, members) -> written.computeIfPresent(path(host),
+                        (_, bytes) -> nesting(bytes, members)));
+        lambdas.forEach(
+                lambda -> written.put(path(lambda.name()), files.build(lambda.name(), lambda::write)));
+        written.entrySet().stream().filter(entry -> entry.getKey().endsWith(CLASS))
+                .forEach(entry -> verify(entry.getValue()));
+        return written;
+    }
+
+    private static String path(ClassDesc type) {
+        var descriptor = type.descriptorString();
+        return descriptor.substring(1, descriptor.length() - 1) + CLASS;
+    }
+
+    private byte[] nesting(byte[] host, List<LambdaClass> lambdas) {
+        var type = files.parse(host);
+        var members = new ArrayList<>(lambdas.stream().map(LambdaClass::name).toList());
+        type.findAttribute(Attributes.nestMembers())
+                .ifPresent(known -> known.nestMembers().forEach(member -> members.add(member.asSymbol())));
+        return files.transformClass(type, ClassTransform.dropping(NestMembersAttribute.class::isInstance)
+                .andThen(
+                        ClassTransform.endHandler(end -> end.with(NestMembersAttribute.ofSymbols(members)))));
+    }
+
     /** A fault must fail the build, and not the first failover that loads the class. */
-    private byte[] verified(byte[] bytes) {
+    private void verify(byte[] bytes) {
         var faults = files.verify(bytes);
         if (!faults.isEmpty()) {
             throw faults.getFirst();
         }
-        return bytes;
     }
 
-    /** Each such call site becomes the call of a new static method with the same signature. */
-    byte[] rewrite(byte[] bytes) {
+    /**
+     * Each lambda gets a class, which is added to the list. Each other call site becomes the call of a new
+     * static method with the same signature.
+     */
+    private byte[] rewrite(byte[] bytes, List<LambdaClass> lambdas) {
         var type = files.parse(bytes);
+        var nestHost = type.findAttribute(Attributes.nestHost()).map(NestHostAttribute::nestHost)
+                .orElse(type.thisClass()).asSymbol();
+        int first = lambdas.size();
         boolean isInterface = (type.flags().flagsMask() & ClassFile.ACC_INTERFACE) != 0;
         var sites = new ArrayList<InvokeDynamicInstruction>();
         CodeTransform calls = (code, element) -> {
-            if (element instanceof InvokeDynamicInstruction site && isKnown(site)) {
+            if (element instanceof InvokeDynamicInstruction site && LambdaClass.isKnown(site)) {
+                var name = type.thisClass().asSymbol().nested("$Lambda" + (lambdas.size() - first));
+                lambdas.add(new LambdaClass(name, nestHost, site));
+                lambdas.getLast().call(code);
+            } else if (element instanceof InvokeDynamicInstruction site && isKnown(site)) {
                 code.invokestatic(type.thisClass().asSymbol(), PREFIX + sites.size(), site.typeSymbol(),
                         isInterface);
                 sites.add(site);
-            } else {
+            } else if (!(element instanceof RuntimeVisibleTypeAnnotationsAttribute)) {
+                // Those annotations would keep their old offsets, and nothing reads them.
                 code.with(element);
             }
         };
@@ -113,7 +165,8 @@ public final class PlainBytecode {
 
     private static boolean hasSite(MethodModel method) {
         return method.code().stream().flatMap(CodeModel::elementStream)
-                .anyMatch(element -> element instanceof InvokeDynamicInstruction site && isKnown(site));
+                .anyMatch(element -> element instanceof InvokeDynamicInstruction site
+                        && (isKnown(site) || LambdaClass.isKnown(site)));
     }
 
     /** Switches with constants, and records with floating-point numbers, are left to the JVM. */

@@ -8,11 +8,15 @@ import java.lang.classfile.CodeModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlainBytecodeTest {
 
@@ -75,42 +79,59 @@ class PlainBytecodeTest {
         }
     }
 
-    @Test
-    void rewrittenCodeAnswersAsTheJvmDoes() throws ReflectiveOperationException {
+    @ParameterizedTest
+    @ValueSource(classes = {Answers.class, LambdaSamples.class})
+    void rewrittenCodeAnswersAsTheJvmDoes(Class<?> type) throws ReflectiveOperationException, IOException {
+        var classes = rewritten(type);
         var loader = new ClassLoader(ClassLoader.getPlatformClassLoader()) {
 
             @Override
             protected Class<?> findClass(String name) throws ClassNotFoundException {
-                var bytes = rewritten(name);
+                var bytes = classes.get(path(name));
+                if (bytes == null) {
+                    throw new ClassNotFoundException(name);
+                }
                 return defineClass(name, bytes, 0, bytes.length);
             }
         };
 
-        var answers = (Supplier<?>) loader.loadClass(Answers.class.getName()).getConstructor().newInstance();
+        assertThat(answers(loader.loadClass(type.getName()))).isEqualTo(answers(type));
+    }
 
-        assertThat(answers.get()).isEqualTo(new Answers().get());
+    private static Object answers(Class<?> type) throws ReflectiveOperationException {
+        return ((Supplier<?>) type.getConstructor().newInstance()).get();
     }
 
     @Test
-    void onlyWhatItDoesNotKnowIsLeftToTheJvm() throws ClassNotFoundException {
+    void onlyWhatItDoesNotKnowIsLeftToTheJvm() throws IOException {
         assertThat(generated(Mixed.class)).containsExactly("toString");
         assertThat(generated(Fraction.class)).containsExactlyInAnyOrder("toString", "hashCode", "equals");
         assertThat(generated(Switches.class)).containsExactly("typeSwitch");
+        assertThat(generated(LambdaSamples.class)).isSubsetOf("makeConcatWithConstants");
+        assertThat(generated(LambdaSamples.Stored.class)).containsOnly("get");
     }
 
-    private static List<String> generated(Class<?> type) throws ClassNotFoundException {
-        return ClassFile.of().parse(rewritten(type.getName())).methods().stream()
-                .flatMap(method -> method.code().stream()).flatMap(CodeModel::elementStream)
+    private static List<String> generated(Class<?> type) throws IOException {
+        return ClassFile.of().parse(Objects.requireNonNull(rewritten(type).get(path(type.getName()))))
+                .methods()
+                .stream().flatMap(method -> method.code().stream()).flatMap(CodeModel::elementStream)
                 .filter(InvokeDynamicInstruction.class::isInstance)
                 .map(site -> ((InvokeDynamicInstruction) site).name().stringValue()).toList();
     }
 
-    private static byte[] rewritten(String name) throws ClassNotFoundException {
-        try (var bytes = Objects
-                .requireNonNull(ORIGINALS.getResourceAsStream(name.replace('.', '/') + ".class"))) {
-            return new PlainBytecode(ORIGINALS).rewrite(bytes.readAllBytes());
-        } catch (IOException e) {
-            throw new ClassNotFoundException(name, e);
+    /** All classes of that class's source file. */
+    private static Map<String, byte[]> rewritten(Class<?> type) throws IOException {
+        var classes = new HashMap<String, byte[]>();
+        for (var member : type.getNestMembers()) {
+            var path = path(member.getName());
+            try (var bytes = Objects.requireNonNull(ORIGINALS.getResourceAsStream(path))) {
+                classes.put(path, bytes.readAllBytes());
+            }
         }
+        return new PlainBytecode(ORIGINALS).rewrite(classes);
+    }
+
+    private static String path(String className) {
+        return className.replace('.', '/') + ".class";
     }
 }
