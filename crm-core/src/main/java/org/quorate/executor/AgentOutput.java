@@ -56,13 +56,6 @@ final class AgentOutput {
         return new String(tail(), StandardCharsets.UTF_8);
     }
 
-    /** Deletes the file. If a started service still writes to it, {@link OutputFolder} takes over. */
-    void close() {
-        if (!Posix.hasWriter(file)) {
-            delete(file);
-        }
-    }
-
     private byte[] tail() {
         try (var open = new RandomAccessFile(file.toFile(), "r")) {
             long length = open.length();

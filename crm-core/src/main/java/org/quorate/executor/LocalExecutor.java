@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -103,11 +102,7 @@ public final class LocalExecutor implements AutoCloseable {
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
         var _ = timer.scheduleWithFixedDelay(throttle::update, THROTTLE_SECONDS, THROTTLE_SECONDS,
                 TimeUnit.SECONDS);
-        sweep(output, Duration.ZERO);
-    }
-
-    private void sweep(OutputFolder output, Duration after) {
-        var _ = timer.schedule(() -> sweep(output, output.sweep()), after.toMillis(), TimeUnit.MILLISECONDS);
+        output.sweepOn(timer);
     }
 
     /**

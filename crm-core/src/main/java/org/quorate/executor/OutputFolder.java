@@ -6,8 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +29,9 @@ final class OutputFolder {
     private final Path folder;
     private final Set<Path> inUse = ConcurrentHashMap.newKeySet();
     private final AtomicLong number = new AtomicLong(ProcessHandle.current().pid() << 32);
-    /** Spares an idle node the reading of an empty folder. */
-    private final AtomicBoolean mayHaveFiles = new AtomicBoolean(true);
+    /** No sweep is planned while no service holds a file, so that an idle node does not wake for it. */
+    private final AtomicBoolean isPlanned = new AtomicBoolean();
+    private volatile @Nullable ScheduledExecutorService timer;
 
     OutputFolder(Path folder) {
         this.folder = folder;
@@ -39,24 +44,41 @@ final class OutputFolder {
         return new AgentOutput(file, kept);
     }
 
+    /** Deletes the file, unless a started service still writes to it. */
     void close(AgentOutput output) {
-        output.close();
+        boolean isInherited = Posix.hasWriter(output.file());
+        if (!isInherited) {
+            AgentOutput.delete(output.file());
+        }
         inUse.remove(output.file());
-        mayHaveFiles.set(true);
+        if (isInherited) {
+            plan(QUIET);
+        }
     }
 
-    /**
-     * Truncates or removes the files that services inherited. Returns when to do that again, which is soon
-     * while a service prints without pause.
-     */
-    Duration sweep() {
-        if (!mayHaveFiles.getAndSet(false)) {
-            return QUIET;
+    /** Looks after the files that services inherited, until the timer is shut down. */
+    void sweepOn(ScheduledExecutorService running) {
+        timer = running;
+        plan(Duration.ZERO);
+    }
+
+    private void plan(Duration after) {
+        var running = timer;
+        if (running != null && isPlanned.compareAndSet(false, true)) {
+            try {
+                var _ = running.schedule(this::sweep, after.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException _) {
+                LOG.debug("the next daemon sweeps folder={}", folder);
+            }
         }
-        long longest = 0;
+    }
+
+    /** The next sweep comes soon while a service prints without pause. */
+    private void sweep() {
+        isPlanned.set(false);
+        long longest = -1;
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {
-                mayHaveFiles.set(true);
                 if (inUse.contains(file)) {
                     continue;
                 }
@@ -72,9 +94,11 @@ final class OutputFolder {
                 }
             }
         } catch (IOException e) {
-            mayHaveFiles.set(true);
+            longest = 0;
             LOG.warn("cannot clean up output folder={}: {}", folder, e.getMessage());
         }
-        return longest > AgentOutput.KEPT ? FLOODED : QUIET;
+        if (longest >= 0) {
+            plan(longest > AgentOutput.KEPT ? FLOODED : QUIET);
+        }
     }
 }
