@@ -2,25 +2,25 @@ package org.quorate.membership;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
  * The connectivity between the nodes, for display only.
  *
  * @param heard how long ago this node last heard each other node; omits nodes that it never heard
- * @param hears the nodes that each voter hears, according to its latest answer
+ * @param hears the nodes that each voter hears, in order, according to its latest answer
  * @param contactAge the time since the last contact with a majority, counted from when the request was sent
  * @param counts whether this node counts as a voter yet, that is, has applied an entry of this life
  * @param logWaited how long entries have waited on this node to be agreed or applied
  */
 public record MembershipView(SortedMap<NodeName, Duration> heard,
-        SortedMap<NodeName, SortedSet<NodeName>> hears, Duration contactAge, boolean counts,
+        SortedMap<NodeName, List<NodeName>> hears, Duration contactAge, boolean counts,
         Duration logWaited) {
 
     /** A view in which nothing waits for the log. */
-    public MembershipView(SortedMap<NodeName, Duration> heard, SortedMap<NodeName, SortedSet<NodeName>> hears,
+    public MembershipView(SortedMap<NodeName, Duration> heard, SortedMap<NodeName, List<NodeName>> hears,
             Duration contactAge, boolean counts) {
         this(heard, hears, contactAge, counts, Duration.ZERO);
     }

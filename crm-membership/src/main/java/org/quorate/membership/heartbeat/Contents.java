@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -82,9 +81,8 @@ final class Contents {
                 .putLong(answer.votersVersion());
         int count = Math.min(answer.hears().size(), MOST_HEARD);
         to.put((byte) count);
-        var heard = answer.hears().iterator();
         for (int i = 0; i < count; i++) {
-            Wire.putName(to, heard.next());
+            Wire.putName(to, answer.hears().get(i));
         }
     }
 
@@ -120,12 +118,11 @@ final class Contents {
         var standing = standing(from.get());
         long index = from.getLong();
         long version = from.getLong();
-        var hears = new TreeSet<NodeName>();
-        int count = from.get() & 0xff;
-        for (int i = 0; i < count; i++) {
-            hears.add(Wire.getName(from));
+        var hears = new NodeName[from.get() & 0xff];
+        for (int i = 0; i < hears.length; i++) {
+            hears[i] = Wire.getName(from);
         }
-        return new Message.Answer(incarnation, sentAt, standing, index, version, hears);
+        return new Message.Answer(incarnation, sentAt, standing, index, version, List.of(hears));
     }
 
     private static String text(ByteBuffer from) {

@@ -1,7 +1,7 @@
 package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
-import java.net.SocketAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
@@ -68,6 +67,8 @@ public final class Heartbeats implements AutoCloseable {
     private volatile String rejection = "";
     private long wakeAt;
     private long polledAt;
+    private long ranAt;
+    private boolean shouldGather;
     /** The datagrams that were read since the thread last slept a moment. */
     private int received;
 
@@ -159,7 +160,8 @@ public final class Heartbeats implements AutoCloseable {
         var given = RealTime.askForThisThread(RealTime.Level.HEARTBEATS);
         recorder.runsWith(given);
         LOG.info("heartbeats priority={} pauses={}", given, RealTime.askForVirtualMachine());
-        try {
+        ranAt = clock.nanos();
+        try (links) {
             loopUntilClosed();
         } catch (RuntimeException e) {
             LOG.error("the heartbeat thread failed", e);
@@ -167,38 +169,34 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
+    /** The JVM would interpret this loop for hours, so its body is a method. */
     private void loopUntilClosed() {
-        long lastRun = clock.nanos();
         while (!closing) {
-            try {
-                links.await(millisUntil(wakeAt));
-            } catch (IOException e) {
-                listener.accept(
-                        new MembershipEvent.LogFailed("the heartbeat links failed: " + e.getMessage()));
-                return;
-            }
-            long now = clock.nanos();
-            recorder.woke(wakeAt, now);
-            if (now - lastRun > timings().failureDetection().toNanos()) {
-                afterPause(now - lastRun);
-            }
-            long renewalDue = state.nextRenewAt();
-            runOnce();
-            lastRun = clock.nanos();
-            if (state.nextRenewAt() != renewalDue || received >= BURST) {
-                received = 0;
-                LockSupport.parkNanos(batchNanos);
-            }
+            awaitAndRun();
         }
+    }
+
+    private void awaitAndRun() {
+        if (shouldGather) {
+            received = 0;
+            links.gather(batchNanos);
+        } else {
+            links.await(wakeAt - ranAt);
+        }
+        long now = clock.nanos();
+        recorder.woke(wakeAt, now);
+        if (now - ranAt > timings().failureDetection().toNanos()) {
+            afterPause(now - ranAt);
+        }
+        long renewalDue = state.nextRenewAt();
+        runOnce(now);
+        ranAt = clock.nanos();
+        shouldGather = state.nextRenewAt() != renewalDue || received >= BURST;
     }
 
     /** The current timings. */
     private Timings timings() {
         return state.timings(settings.timings());
-    }
-
-    private long millisUntil(long at) {
-        return (at - clock.nanos() + 999_999) / 1_000_000;
     }
 
     /** Drops the datagrams received during a pause: they may be as old as the pause. */
@@ -208,8 +206,7 @@ public final class Heartbeats implements AutoCloseable {
         transport.paused(pauseNanos, clock.nanos());
     }
 
-    private void runOnce() {
-        long now = clock.nanos();
+    private void runOnce(long now) {
         if (logChanged || now - polledAt >= timings().heartbeatPeriod().toNanos()) {
             logChanged = false;
             polledAt = now;
@@ -224,7 +221,7 @@ public final class Heartbeats implements AutoCloseable {
         if (clock.nanos() >= wakeAt) {
             step(new HeartbeatEvent.Tick());
         }
-        progress.saveIfDue(clock.nanos());
+        progress.saveIfDue(now);
         checkDuplicateName();
     }
 
@@ -275,16 +272,17 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    private void receive(int link, SocketAddress source, ByteBuffer datagram) {
+    private void receive(int link, InetSocketAddress source, ByteBuffer datagram) {
         received++;
-        transport.open(link, source, datagram, clock.nanos()).ifPresent(verified -> {
-            recorder.heard(verified.from(), clock.nanos());
-            if (absences.endedBy(verified.from(), timings().lease(), clock.nanos())) {
+        long now = clock.nanos();
+        transport.open(link, source, datagram, now).ifPresent(verified -> {
+            recorder.heard(verified.from(), now);
+            if (absences.endedBy(verified.from(), timings().lease(), now)) {
                 Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
             }
             progress.heard(verified.from(), verified.message(), verified.trailer())
                     .ifPresent(this::reportStaleLog);
-            step(new HeartbeatEvent.Received(verified.from(), verified.message()), link);
+            step(new HeartbeatEvent.Received(verified.from(), verified.message()), link, now);
         });
     }
 
@@ -314,11 +312,11 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     private void step(HeartbeatEvent event) {
-        step(event, SecureTransport.EVERY_LINK);
+        step(event, SecureTransport.EVERY_LINK, clock.nanos());
     }
 
-    private void step(HeartbeatEvent event, int link) {
-        var step = core.step(state, event, clock.nanos());
+    private void step(HeartbeatEvent event, int link, long now) {
+        var step = core.step(state, event, now);
         state = step.state();
         wakeAt = step.wakeAt();
         for (var effect : step.effects()) {
@@ -358,7 +356,6 @@ public final class Heartbeats implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        links.close();
         progress.write();
     }
 }

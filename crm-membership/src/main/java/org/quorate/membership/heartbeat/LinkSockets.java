@@ -2,24 +2,20 @@ package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
 import java.net.BindException;
-import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
+import org.quorate.membership.libc.SocketWait;
+import org.quorate.membership.libc.UdpSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sockets of the links, all watched by one selector. */
+/** The sockets of the links. Only the heartbeat thread uses them, unless a method says otherwise. */
 final class LinkSockets implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkSockets.class);
@@ -29,74 +25,63 @@ final class LinkSockets implements AutoCloseable {
     /** Handles a received datagram. */
     interface Receiver {
 
-        void received(int link, SocketAddress source, ByteBuffer datagram);
+        void received(int link, InetSocketAddress source, ByteBuffer datagram);
     }
 
-    private final Selector selector;
-    private final WakeRelay relay;
-    private final List<DatagramChannel> channels;
+    private final UdpSocket[] sockets;
+    private final SocketWait wait;
     private final ByteBuffer incoming = ByteBuffer.allocate(Wire.LONGEST + 1);
     private volatile long mutedUntil = System.nanoTime();
 
-    private LinkSockets(Selector selector, List<DatagramChannel> channels) {
-        this.selector = selector;
-        this.relay = new WakeRelay(selector::wakeup);
-        this.channels = channels;
+    private LinkSockets(List<UdpSocket> sockets) throws IOException {
+        this.sockets = sockets.toArray(UdpSocket[]::new);
+        this.wait = SocketWait.on(sockets);
     }
 
     static LinkSockets open(List<HostPort> addresses) throws IOException, LogStartFailed {
-        var selector = Selector.open();
-        var channels = new ArrayList<DatagramChannel>();
-        var links = new LinkSockets(selector, channels);
-        for (var address : addresses) {
-            try {
-                channels.add(open(selector, address, channels.size()));
-            } catch (BindException e) {
-                links.close();
-                throw new LogStartFailed("the heartbeat port is taken", address.toString(),
-                        "Another daemon runs here, or the address is not one of this machine (udp, "
-                                + e.getMessage() + ")");
-            }
-        }
-        return links;
-    }
-
-    private static DatagramChannel open(Selector selector, HostPort address, int link) throws IOException {
-        var local = resolve(address);
-        var family = local.getAddress() instanceof Inet6Address
-                ? StandardProtocolFamily.INET6
-                : StandardProtocolFamily.INET;
-        var channel = DatagramChannel.open(family);
+        var sockets = new ArrayList<UdpSocket>();
         try {
-            channel.bind(local);
-            channel.configureBlocking(false);
-            channel.register(selector, SelectionKey.OP_READ, link);
-            return channel;
-        } catch (IOException e) {
-            channel.close();
+            for (var address : addresses) {
+                sockets.add(bind(address));
+            }
+            return new LinkSockets(sockets);
+        } catch (IOException | LogStartFailed e) {
+            sockets.forEach(UdpSocket::close);
             throw e;
         }
     }
 
-    static InetSocketAddress resolve(HostPort address) throws UnknownHostException {
-        var resolved = new InetSocketAddress(address.host(), address.port());
-        if (resolved.isUnresolved()) {
+    private static UdpSocket bind(HostPort address) throws IOException, LogStartFailed {
+        var local = new InetSocketAddress(address.host(), address.port());
+        if (local.isUnresolved()) {
             throw new UnknownHostException("no address for host " + address.host());
         }
-        return resolved;
+        try {
+            return UdpSocket.bind(local, Wire.LONGEST + 1);
+        } catch (BindException e) {
+            throw new LogStartFailed("the heartbeat port is taken", address.toString(),
+                    "Another daemon runs here, or the address is not one of this machine (udp, "
+                            + e.getMessage() + ")");
+        }
     }
 
     int count() {
-        return channels.size();
+        return sockets.length;
     }
 
+    /** Thread-safe, also after the sockets are closed. */
     void wakeUp() {
-        relay.ask();
+        wait.wakeUp();
     }
 
     /** Waits for a datagram, a wake-up or the timeout. */
-    void await(long millis) throws IOException {
-        var _ = millis <= 0 ? selector.selectNow(_ -> {}) : selector.select(_ -> {}, millis);
+    void await(long nanos) {
+        wait.await(nanos);
+    }
+
+    /** Lets datagrams gather for that long. */
+    void gather(long nanos) {
+        wait.sleep(nanos);
     }
 
     /** Drops all datagrams, in and out, for that long. Thread-safe. */
@@ -109,55 +94,32 @@ final class LinkSockets implements AutoCloseable {
     }
 
     /** Passes received datagrams to the receiver, a limited number per link. */
-    void receive(Receiver wanted) {
-        Receiver receiver = isMuted() ? (_, _, _) -> {} : wanted;
-        for (int link = 0; link < channels.size(); link++) {
-            for (int i = 0; i < MOST_AT_ONCE && receiveOne(link, receiver); i++) {
-                LOG.trace("link={} datagram={}", link, i);
+    void receive(Receiver receiver) {
+        boolean isMuted = isMuted();
+        for (int link = 0; link < sockets.length; link++) {
+            for (int count = 0; count < MOST_AT_ONCE; count++) {
+                var source = sockets[link].receive(incoming);
+                if (source.isEmpty()) {
+                    break;
+                }
+                if (!isMuted && incoming.limit() <= Wire.LONGEST) {
+                    receiver.received(link, source.get(), incoming);
+                }
             }
-        }
-    }
-
-    private boolean receiveOne(int link, Receiver receiver) {
-        try {
-            incoming.clear();
-            var source = channels.get(link).receive(incoming);
-            if (source == null) {
-                return false;
-            }
-            incoming.flip();
-            if (incoming.remaining() <= Wire.LONGEST) {
-                receiver.received(link, source, incoming);
-            }
-            return true;
-        } catch (IOException e) {
-            LOG.debug("link={} nothing received: {}", link, e.getMessage());
-            return false;
         }
     }
 
     /** Sends a datagram. A failure to send is treated as packet loss. */
-    void send(int link, SocketAddress to, ByteBuffer datagram) {
-        if (isMuted()) {
-            return;
-        }
-        try {
-            channels.get(link).send(datagram, to);
-        } catch (IOException e) {
-            LOG.debug("link={} to={} not sent: {}", link, to, e.getMessage());
+    void send(int link, InetSocketAddress to, ByteBuffer datagram) {
+        if (!isMuted() && !sockets[link].send(to, datagram)) {
+            LOG.debug("link={} to={} not sent", link, to);
         }
     }
 
     @Override
     public void close() {
-        relay.close();
-        try {
-            for (var channel : channels) {
-                channel.close();
-            }
-            selector.close();
-        } catch (IOException e) {
-            LOG.debug("links not closed: {}", e.getMessage());
+        for (var socket : sockets) {
+            socket.close();
         }
     }
 }

@@ -1,7 +1,6 @@
 package org.quorate.membership.heartbeat;
 
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -50,15 +49,13 @@ final class Peers {
     }
 
     /** Describes an address for a message, with the node that is configured there. */
-    String nameOf(SocketAddress address) {
+    String nameOf(InetSocketAddress address) {
         return peers.values().stream().filter(peer -> peer.addresses().contains(address))
                 .map(peer -> "node " + peer.name() + " (" + text(address) + ")").findFirst()
                 .orElse(text(address));
     }
 
-    static String text(SocketAddress address) {
-        return address instanceof InetSocketAddress inet
-                ? inet.getAddress().getHostAddress() + ":" + inet.getPort()
-                : address.toString();
+    static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
     }
 }

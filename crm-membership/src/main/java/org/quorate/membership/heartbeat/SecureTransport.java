@@ -1,7 +1,6 @@
 package org.quorate.membership.heartbeat;
 
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -79,7 +78,7 @@ final class SecureTransport {
         }
     }
 
-    private void send(int link, SocketAddress address, NodeName to, long toLife, Frame.Content content) {
+    private void send(int link, InetSocketAddress address, NodeName to, long toLife, Frame.Content content) {
         sequence++;
         wire.write(
                 new Frame(link, settings.self(), to, life, toLife, sequence, wallClock.millis(), content),
@@ -87,7 +86,7 @@ final class SecureTransport {
         links.send(link, address, outgoing);
     }
 
-    Optional<Verified> open(int link, SocketAddress source, ByteBuffer datagram, long now) {
+    Optional<Verified> open(int link, InetSocketAddress source, ByteBuffer datagram, long now) {
         return switch (wire.read(datagram)) {
             case Wire.Foreign() -> Optional.empty();
             case Wire.WrongKey() -> {
@@ -101,7 +100,7 @@ final class SecureTransport {
         };
     }
 
-    private Optional<Verified> open(int link, SocketAddress source, Frame frame, long now) {
+    private Optional<Verified> open(int link, InetSocketAddress source, Frame frame, long now) {
         if (frame.from().equals(settings.self()) && frame.life() != life) {
             objectToDuplicateName(link, source, frame, now);
             return Optional.empty();
@@ -182,7 +181,7 @@ final class SecureTransport {
     }
 
     /** Reports that another process sends under this node's name. */
-    private void objectToDuplicateName(int link, SocketAddress source, Frame frame, long now) {
+    private void objectToDuplicateName(int link, InetSocketAddress source, Frame frame, long now) {
         notices.tell("namesake", "another node runs under this node's name " + settings.self() + " at "
                 + Peers.text(source) + ": two nodes with one name", now);
         if (now < nextObjectionAt) {
@@ -194,7 +193,7 @@ final class SecureTransport {
     }
 
     /** Reports that a node sends from an address other than its configured one. */
-    private void objectToAddress(int link, SocketAddress source, Frame frame, long now) {
+    private void objectToAddress(int link, InetSocketAddress source, Frame frame, long now) {
         var text = "node " + frame.from() + " sends from " + Peers.text(source) + " but is configured at "
                 + configuredAt(frame.from(), link) + ": two nodes with one name, or a wrong address";
         notices.tell("place " + frame.from(), text, now);

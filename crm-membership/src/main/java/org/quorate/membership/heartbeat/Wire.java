@@ -105,9 +105,10 @@ final class Wire {
         return new Frame(link, sender, receiver, life, toLife, sequence, wallMillis, Contents.read(from));
     }
 
+    @SuppressWarnings("ReferenceEquality") // equals copies both keys, and costs more than it saves
     private byte[] code(SecretKey key, byte[] bytes, int length) {
         try {
-            if (!key.equals(inUse)) {
+            if (key != inUse) {
                 mac.init(key);
                 inUse = key;
             }

@@ -24,6 +24,10 @@ final class PairKeys {
 
     /** For each generation that either of the two may still use, newest first. */
     List<Both> with(NodeName peer) {
+        var known = kept.get(peer);
+        if (known != null) {
+            return known;
+        }
         if (kept.size() > MOST_KEPT) {
             kept.clear();
         }

@@ -1,9 +1,8 @@
 package org.quorate.membership.lease;
 
 import java.time.Duration;
-import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
@@ -18,7 +17,7 @@ import org.quorate.membership.VoterList;
  * @param regainedAt when a majority last answered after none had for L, or {@link Majority#NONE}
  */
 record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
-        SortedMap<NodeName, SortedSet<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
+        SortedMap<NodeName, List<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
         long regainedAt) {
 
     static final Contact NONE = new Contact(Readings.empty(), Readings.empty(), Sorted.empty(),
@@ -73,10 +72,10 @@ record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
     }
 
     /** The nodes that this voter hears; empty if it answered no Renew sent since {@code noSooner}. */
-    SortedSet<NodeName> hears(NodeName voter, long noSooner) {
+    List<NodeName> hears(NodeName voter, long noSooner) {
         return answeredAsOf.get(voter, Majority.NONE) < noSooner
-                ? Collections.emptySortedSet()
-                : hears.getOrDefault(voter, Collections.emptySortedSet());
+                ? List.of()
+                : hears.getOrDefault(voter, List.of());
     }
 
     /** The time of the last contact with a majority of voters, or {@link Majority#NONE}. */

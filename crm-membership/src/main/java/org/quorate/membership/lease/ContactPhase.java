@@ -2,6 +2,7 @@ package org.quorate.membership.lease;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
@@ -85,7 +86,7 @@ final class ContactPhase {
         return !voter.equals(step.self) && !theirs.isEmpty() && theirs.containsAll(own);
     }
 
-    private static SortedSet<NodeName> heardBy(HeartbeatStep step, NodeName voter) {
+    private static List<NodeName> heardBy(HeartbeatStep step, NodeName voter) {
         return step.contact.hears(voter, step.now - step.failureDetection());
     }
 

@@ -1,9 +1,6 @@
 package org.quorate.membership.lease;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -28,12 +25,16 @@ public sealed interface Message {
             implements
                 Message {}
 
-    /** The voter's answer; {@code incarnation} and {@code sentAt} are those of the Renew. */
+    /**
+     * The voter's answer; {@code incarnation} and {@code sentAt} are those of the Renew.
+     *
+     * @param hears the nodes that the voter has heard within D, in order
+     */
     record Answer(Incarnation incarnation, long sentAt, Standing standing, long appliedIndex,
-            long votersVersion, SortedSet<NodeName> hears) implements Reply {
+            long votersVersion, List<NodeName> hears) implements Reply {
 
         public Answer {
-            hears = Collections.unmodifiableSortedSet(new TreeSet<>(hears));
+            hears = List.copyOf(hears);
         }
     }
 

@@ -1,8 +1,8 @@
 package org.quorate.membership.lease;
 
 import java.time.Duration;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -29,7 +29,7 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
     }
 
     /** Checks the standing and records the time in one step. The answer must be sent only afterwards. */
-    Answered answer(Owner asker, Message.Renew renew, AppliedPosition applied, SortedSet<NodeName> hears,
+    Answered answer(Owner asker, Message.Renew renew, AppliedPosition applied, List<NodeName> hears,
             long now) {
         var standing = applied.of(asker);
         var book = hearing(asker, renew, now);
@@ -76,11 +76,13 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
         return heard.get(about, startedAt);
     }
 
-    SortedSet<NodeName> heardWithin(Duration limit, long now) {
-        var nodes = new TreeSet<NodeName>();
+    /** In order, each once. */
+    List<NodeName> heardWithin(Duration limit, long now) {
+        var nodes = new ArrayList<NodeName>();
         for (int place = 0; place < heard.size(); place++) {
-            if (now - heard.valueAt(place) <= limit.toNanos()) {
-                nodes.add(heard.keyAt(place).node());
+            var node = heard.keyAt(place).node();
+            if (now - heard.valueAt(place) <= limit.toNanos() && !nodes.contains(node)) {
+                nodes.add(node);
             }
         }
         return nodes;

@@ -82,6 +82,9 @@ final class RequestFilter {
 
         private final List<X509Certificate> shown;
         private @Nullable Credentials passedBy;
+        /** These are read when the certificate is checked, because that costs more than a request. */
+        private String name = "";
+        private boolean isRestricted;
 
         Caller(List<X509Certificate> shown) {
             this.shown = shown;
@@ -94,14 +97,14 @@ final class RequestFilter {
             try {
                 if (!keys.credentials().equals(passedBy)) {
                     passedBy = keys.check(shown);
+                    name = CertificateAuthority.nameOf(shown.getFirst());
+                    isRestricted = keys.credentials().isRestricted(shown.getFirst());
                 }
             } catch (CertificateException e) {
                 return Optional.of("the caller's certificate is refused: " + e.getMessage());
             }
-            return forged(message, Optional.of(CertificateAuthority.nameOf(shown.getFirst())))
-                    .or(() -> keys.credentials().isRestricted(shown.getFirst())
-                            ? limits.ofRestrictedArbiter(message)
-                            : Optional.empty());
+            return forged(message, Optional.of(name))
+                    .or(() -> isRestricted ? limits.ofRestrictedArbiter(message) : Optional.empty());
         }
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.TreeSet;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.Incarnation;
@@ -19,7 +19,7 @@ class ReplicaProgressTest {
     private static final NodeName N1 = new NodeName("n1");
     private static final NodeName N2 = new NodeName("n2");
     private static final Message ANSWER = new Message.Answer(Incarnation.NONE, 1, Standing.UNKNOWN, 0, 0,
-            new TreeSet<>());
+            List.of());
 
     @TempDir
     Path folder;

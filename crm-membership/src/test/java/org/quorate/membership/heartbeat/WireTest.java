@@ -9,8 +9,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,11 +50,11 @@ class WireTest {
                 core(new Message.Renew(new Incarnation(9), 1, 2, Message.Hearing.ONE_WAY)),
                 core(new Message.Renew(new Incarnation(9), 1, 2, Message.Hearing.TWO_WAY)),
                 core(new Message.Answer(new Incarnation(9), 1, Standing.MEMBER, 7, 3,
-                        new TreeSet<>(Set.of(N1, N2)))),
+                        List.of(N1, N2))),
                 core(
-                        new Message.Answer(new Incarnation(9), 1, Standing.LOST, 7, 3, new TreeSet<>())),
+                        new Message.Answer(new Incarnation(9), 1, Standing.LOST, 7, 3, List.of())),
                 core(
-                        new Message.Answer(new Incarnation(9), 1, Standing.UNKNOWN, -1, 3, new TreeSet<>())),
+                        new Message.Answer(new Incarnation(9), 1, Standing.UNKNOWN, -1, 3, List.of())),
                 core(new Message.SilenceAsk(3, OWNER)),
                 core(new Message.SilenceTell(3, 500, new LogEnd(2, 9))),
                 core(new Message.TakeoverAsk(8, List.of(OWNER, new Owner(N2, new Incarnation(1))))),
@@ -89,8 +87,7 @@ class WireTest {
     @Test
     void theLongestAnswerFitsOneDatagram() {
         var longest = new NodeName("n".repeat(64));
-        var names = new TreeSet<NodeName>();
-        IntStream.range(10, 99).forEach(i -> names.add(new NodeName("n".repeat(62) + i)));
+        var names = IntStream.range(10, 99).mapToObj(i -> new NodeName("n".repeat(62) + i)).toList();
         var answer = new Message.Answer(Incarnation.NONE, 1, Standing.MEMBER, 1, 1, names);
         var buffer = ByteBuffer.allocate(Wire.LONGEST);
 

@@ -27,7 +27,7 @@ class ContactTest {
     }
 
     private static Message.Answer hearing(Scene scene, NodeName... nodes) {
-        return new Message.Answer(ONE, scene.nanos(), Standing.MEMBER, 6, 0, new TreeSet<>(List.of(nodes)));
+        return new Message.Answer(ONE, scene.nanos(), Standing.MEMBER, 6, 0, List.of(nodes));
     }
 
     /** Lets Z send heartbeats, answer every Renew, and report the nodes that it hears. */

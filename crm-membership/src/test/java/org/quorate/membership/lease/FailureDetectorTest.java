@@ -7,6 +7,7 @@ import static org.quorate.membership.lease.Scene.Z;
 import static org.quorate.membership.lease.Scene.owner;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -142,7 +143,7 @@ class FailureDetectorTest {
     private static void othersAreAhead(Scene y, Duration time) {
         for (long passed = 0; passed < time.toMillis(); passed += 100) {
             y.passes(100).hears(X, y.twoWay(20)).hears(X,
-                    new Message.Answer(Scene.ONE, y.nanos(), Standing.MEMBER, 20, 0, new TreeSet<>()));
+                    new Message.Answer(Scene.ONE, y.nanos(), Standing.MEMBER, 20, 0, List.of()));
         }
     }
 

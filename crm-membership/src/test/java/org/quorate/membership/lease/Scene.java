@@ -127,8 +127,7 @@ final class Scene {
 
     static Message.Answer answer(Incarnation incarnation, long sentAtMs, Standing standing,
             long votersVersion) {
-        return new Message.Answer(incarnation, sentAtMs * 1_000_000, standing, 6, votersVersion,
-                new TreeSet<>());
+        return new Message.Answer(incarnation, sentAtMs * 1_000_000, standing, 6, votersVersion, List.of());
     }
 
     boolean holdsLease() {
