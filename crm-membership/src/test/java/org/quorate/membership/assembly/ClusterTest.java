@@ -295,7 +295,8 @@ class ClusterTest {
 
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> assertThat(cluster.running.values())
                 .allSatisfy(node -> assertThat(node.membership().view().hears()).hasSize(3).allSatisfy(
-                        (_, hears) -> assertThat(hears).isEqualTo(new TreeSet<>(cluster.peers.keySet())))));
+                        (_, hears) -> assertThat(hears)
+                                .containsExactlyElementsOf(new TreeSet<>(cluster.peers.keySet())))));
     }
 
     /** The new leader's first entry reaches the old one just before it closes, so the reply is often lost. */
