@@ -66,7 +66,7 @@ final class IdleCost {
     }
 
     static Figure processor(List<OfNode> costs) {
-        return Figure.of(costs.stream().map(OfNode::percent).toList(), "%.1f", "%");
+        return Figure.of(costs.stream().map(OfNode::percent).toList(), "%.2f", "%");
     }
 
     /** The median, timed on the node, so that entering it does not count. */

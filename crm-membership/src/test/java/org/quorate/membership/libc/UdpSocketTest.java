@@ -9,6 +9,7 @@ import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,8 @@ class UdpSocketTest {
     private static InetSocketAddress free(String host) throws IOException {
         try (var socket = new DatagramSocket(new InetSocketAddress(host, 0))) {
             return new InetSocketAddress(host, socket.getLocalPort());
+        } catch (SocketException e) {
+            throw new IOException("this test needs the address " + host + " on the loopback device", e);
         }
     }
 
@@ -39,8 +42,8 @@ class UdpSocketTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.1, 127.0.0.1", "0.0.0.0, 127.0.0.1", "::1, ::1", "::, ::1", "::, 127.0.0.1"})
     void exchangesDatagramsAndNamesTheirSource(String bound, String host) throws IOException {
-        var local = free(bound);
-        var reached = new InetSocketAddress(host, local.getPort());
+        var reached = free(host);
+        var local = new InetSocketAddress(bound, reached.getPort());
         try (var socket = UdpSocket.bind(local, LONGEST);
                 var peer = new DatagramSocket(new InetSocketAddress(host, 0))) {
             var source = new InetSocketAddress(host, peer.getLocalPort());
