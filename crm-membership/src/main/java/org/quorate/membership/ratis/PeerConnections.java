@@ -45,6 +45,7 @@ final class PeerConnections implements RaftServerRpc {
 
     private final RaftServer server;
     private final PeerTransport.Endpoint endpoint;
+    private final PeerRequests requests;
     private final Duration requestLimit;
     private final Map<RaftPeerId, GrpcClient> clients = new ConcurrentHashMap<>();
     private volatile @Nullable GrpcServer port;
@@ -52,6 +53,7 @@ final class PeerConnections implements RaftServerRpc {
     PeerConnections(RaftServer server, PeerTransport.Endpoint endpoint) {
         this.server = server;
         this.endpoint = endpoint;
+        requests = new PeerRequests(server);
         requestLimit = Duration.ofMillis(
                 RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
                         .toLong(TimeUnit.MILLISECONDS));
@@ -63,7 +65,6 @@ final class PeerConnections implements RaftServerRpc {
 
     @Override
     public void start() throws IOException {
-        var requests = new PeerRequests(server);
         port = GrpcServer.listen(endpoint.listen(), endpoint.tls(),
                 shown -> requests.behind(endpoint.gates().apply(shown)));
     }
@@ -170,5 +171,6 @@ final class PeerConnections implements RaftServerRpc {
         if (open != null) {
             open.close();
         }
+        requests.close();
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.membership.grpc.GrpcServer;
 final class PeerRequests {
 
     private final RaftServer server;
+    private boolean isClosed;
 
     PeerRequests(RaftServer server) {
         this.server = server;
@@ -84,6 +85,14 @@ final class PeerRequests {
     private synchronized InstallSnapshotReplyProto install(InstallSnapshotRequestProto chunk,
             PeerTransport.Gate gate)
             throws IOException {
+        if (isClosed) {
+            throw new IOException("this voter has closed");
+        }
         return server.installSnapshot(admitted(chunk, gate));
+    }
+
+    /** Waits for a chunk that is being written, because the folder may be opened again at once. */
+    synchronized void close() {
+        isClosed = true;
     }
 }

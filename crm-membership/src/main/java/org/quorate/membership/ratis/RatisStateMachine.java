@@ -289,6 +289,7 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public void close() throws IOException {
         getLifeCycle().checkStateAndClose(() -> {});
+        storage.abandon();
         life.mark().close();
         super.close();
     }

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +44,8 @@ final class Snapshots extends SimpleStateMachineStorage {
     private static final long LARGE = 4 << 20;
     /** The number of entries between a failed snapshot (as on a full disk) and the next attempt. */
     private static final long AFTER_FAILURE = 100;
+    /** How long an abandoned snapshot may take to end. Only a stalled disk needs it. */
+    private static final Duration END_LIMIT = Duration.ofSeconds(20);
     private static final long NONE = -1;
     private static final String UNFINISHED = ".writing";
     private static final int BLOCK = 1 << 16;
@@ -50,9 +53,30 @@ final class Snapshots extends SimpleStateMachineStorage {
     private final Object names = new Object();
     /** The folder in which Ratis collects a snapshot from the leader until it is complete. */
     private Path received = Path.of("");
-    private @Nullable FutureTask<Long> writing;
+    private @Nullable Writing writing;
     private long waitUntil;
     private long notBefore;
+
+    /** A snapshot in progress. Cancelling its task ends the writer at the next part. */
+    private final class Writing {
+
+        final FutureTask<Long> task;
+        final Thread thread;
+
+        Writing(SignedState.Earlier state) {
+            task = new FutureTask<>(() -> write(state.at(), taker -> state.image().writeTo(part -> {
+                endIfAbandoned();
+                taker.accept(part);
+            })));
+            thread = Thread.ofPlatform().name("snapshot").daemon().unstarted(task);
+        }
+
+        private void endIfAbandoned() {
+            if (task.isCancelled()) {
+                throw new CancellationException("the snapshot is no longer needed");
+            }
+        }
+    }
 
     @Override
     public void init(RaftStorage storage) throws IOException {
@@ -76,13 +100,13 @@ final class Snapshots extends SimpleStateMachineStorage {
             if (due.isEmpty()) {
                 return NONE;
             }
-            writing = new FutureTask<>(() -> write(due.get().at(), due.get().image()));
+            writing = new Writing(due.get());
             boolean isLarge = last != null && last.getFile().getFileSize() > LARGE;
             waitUntil = System.nanoTime() + (isLarge ? 0 : MAX_APPLY_DELAY.toNanos());
-            Thread.ofPlatform().name("snapshot").daemon().start(writing);
+            writing.thread.start();
         }
         try {
-            long index = writing.get(Math.max(0, waitUntil - System.nanoTime()), TimeUnit.NANOSECONDS);
+            long index = writing.task.get(Math.max(0, waitUntil - System.nanoTime()), TimeUnit.NANOSECONDS);
             writing = null;
             return index;
         } catch (TimeoutException e) {
@@ -94,6 +118,20 @@ final class Snapshots extends SimpleStateMachineStorage {
             writing = null;
             notBefore = at.getIndex() + AFTER_FAILURE;
             throw new IOException("no snapshot at " + at + ": " + e.getCause(), e);
+        }
+    }
+
+    /** Ends the snapshot in progress, so that nothing writes to the folder afterwards. */
+    void abandon() {
+        var old = writing;
+        writing = null;
+        if (old != null) {
+            old.task.cancel(false);
+            try {
+                var _ = old.thread.join(END_LIMIT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -139,9 +177,9 @@ final class Snapshots extends SimpleStateMachineStorage {
         }
     }
 
-    /** Called when a received snapshot replaces the state. Stops waiting for a snapshot of the old state. */
+    /** Called when a received snapshot replaces the state. */
     void replaced() throws IOException {
-        writing = null;
+        abandon();
         notBefore = 0;
         DurableFile.force(received.resolveSibling(""));
         clear(received);
