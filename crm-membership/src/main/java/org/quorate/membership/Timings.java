@@ -11,6 +11,7 @@ import java.time.Duration;
  * D  failure detection        D               500 ms   a node that a majority does not hear is lost
  * L  lease                    0.6 D           300 ms   three heartbeats, so two may be lost
  *    heartbeat period         D / 5           100 ms   five missed heartbeats make D
+ *    leader's silence         D - period      400 ms   the election is then over when D has passed
  *    tolerated stall          L - period      200 ms   a thread that is later loses the lease
  * B  isolation budget         0.4 D           200 ms   L + B = D, so detection and takeover wait overlap
  *    stopping                 0.6 B           120 ms   agents may stop resources; then they are killed
@@ -75,6 +76,14 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     /** The interval at which every node asks every voter for its lease. */
     public Duration heartbeatPeriod() {
         return part(failureDetection, 1, 5);
+    }
+
+    /**
+     * How long a majority must miss the leader before another voter stands. Such a leader has lost its lease
+     * and accepts no entries. It is still declared lost only after D.
+     */
+    public Duration leaderSilence() {
+        return part(failureDetection, 4, 5);
     }
 
     /** The minimum age of the last "member" answer to a lost owner: L + B, plus 3 % for clock drift. */

@@ -26,11 +26,17 @@ final class DetectionPhase {
     static void take(HeartbeatStep step, NodeName voter, Message.SilenceTell tell) {
         for (var inquiry : step.detector.inquiries().values()) {
             if (inquiry.id() == tell.inquiry()) {
-                step.detector = step.detector
-                        .with(inquiry.told(voter, tell, step.timings().failureDetection(), step.now));
+                step.detector = step.detector.with(inquiry.told(voter, tell, silence(step), step.now));
                 return;
             }
         }
+    }
+
+    /** The silence that this node asks about: a member's if it leads, otherwise the leader's. */
+    private static Duration silence(HeartbeatStep step) {
+        return step.detector.leadership() instanceof Leadership.Follows
+                ? step.timings().leaderSilence()
+                : step.timings().failureDetection();
     }
 
     static void settle(HeartbeatStep step) {
@@ -86,7 +92,8 @@ final class DetectionPhase {
         long lastHeardAt = Math.max(step.book.lastHeardAt(about), step.detector.knownSince(about));
         if (!(step.detector.leadership() instanceof Leadership.Leads)) {
             // After a blackout, a new leader's first entry can come before its first heartbeat.
-            return Math.max(lastHeardAt, step.detector.since()) + step.failureDetection();
+            return Math.max(lastHeardAt + silence(step).toNanos(),
+                    step.detector.since() + step.failureDetection());
         }
         long silentAt = lastHeardAt + step.failureDetection();
         long dueAt = Math.max(silentAt, step.contact.regainedAt() + AFTER_OUTAGE * step.failureDetection());
@@ -110,7 +117,7 @@ final class DetectionPhase {
         }
         // After an outage, answers about the silence can overtake those that show that the majority is back.
         boolean isTooEarly = step.detector.leadership() instanceof Leadership.Leads && !step.hasContact();
-        if (isTooEarly || !inquiry.isSilent(step.standings(), step.timings().failureDetection(), step.now)) {
+        if (isTooEarly || !inquiry.isSilent(step.standings(), silence(step), step.now)) {
             step.detector = step.detector.with(inquiry.established(Majority.NONE));
             step.wakeBy(inquiry.nextAskAt());
             return;
@@ -124,7 +131,7 @@ final class DetectionPhase {
             }
             case Leadership.Follows(var leader, var term) ->
                 stand(step, inquiry.established(since), new HeartbeatEffect.StandForElection(leader, term),
-                        inquiry.rankOf(step.self, step.logEnd, step.timings().failureDetection(), step.now)
+                        inquiry.rankOf(step.self, step.logEnd, silence(step), step.now)
                                 * step.failureDetection() / 4);
             case Leadership.NoLeader _,Leadership.Elected _ -> {
             }

@@ -144,8 +144,9 @@ final class HeartbeatStep {
         };
     }
 
-    private boolean isSilent(NodeName node) {
-        return book.silentFor(new Owner(node, Incarnation.NONE), now) >= failureDetection();
+    private boolean isSilent(NodeName leader) {
+        var silence = book.silentFor(new Owner(leader, Incarnation.NONE), now);
+        return silence >= timings().leaderSilence().toNanos();
     }
 
     private void answer(NodeName node, Message.Renew renew) {

@@ -24,9 +24,9 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return new SilenceInquiry(id, about, Sorted.empty(), now, Majority.NONE);
     }
 
-    /** Records an answer. If the silence is shorter than D, asks again when it could reach D. */
-    SilenceInquiry told(NodeName voter, Message.SilenceTell tell, Duration failureDetection, long now) {
-        long lacking = failureDetection.toNanos() - tell.silentNanos();
+    /** Records an answer. If the silence is too short, asks again when it could be long enough. */
+    SilenceInquiry told(NodeName voter, Message.SilenceTell tell, Duration enough, long now) {
+        long lacking = enough.toNanos() - tell.silentNanos();
         long again = lacking > 0 ? Math.min(nextAskAt, now + lacking) : nextAskAt;
         return new SilenceInquiry(id, about,
                 Sorted.with(tells, voter, new Told(now, tell.silentNanos(), tell.logEnd())), again,
@@ -41,16 +41,16 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
         return new SilenceInquiry(id, about, tells, nextAskAt, since);
     }
 
-    /** Whether this voter has reported a silence of at least D, within the last D. */
-    private boolean saidSilent(NodeName voter, Duration failureDetection, long now) {
+    /** Whether this voter has reported a silence of at least that time, and no longer ago than that. */
+    private boolean saidSilent(NodeName voter, Duration enough, long now) {
         var told = tells.get(voter);
-        return told != null && told.silentNanos() >= failureDetection.toNanos()
-                && now - told.receivedAt() <= failureDetection.toNanos();
+        return told != null && told.silentNanos() >= enough.toNanos()
+                && now - told.receivedAt() <= enough.toNanos();
     }
 
-    /** Whether a majority has heard nothing for D. */
-    boolean isSilent(Standings own, Duration failureDetection, long now) {
-        return own.voters().stream().filter(voter -> saidSilent(voter, failureDetection, now)).count() >= own
+    /** Whether a majority has heard nothing for that time. */
+    boolean isSilent(Standings own, Duration enough, long now) {
+        return own.voters().stream().filter(voter -> saidSilent(voter, enough, now)).count() >= own
                 .majority();
     }
 
@@ -64,8 +64,8 @@ record SilenceInquiry(long id, Owner about, SortedMap<NodeName, Told> tells, lon
      * How many voters that report silence are better candidates than this one. A later log end is better;
      * ties go to the first name.
      */
-    int rankOf(NodeName self, LogEnd ownEnd, Duration failureDetection, long now) {
-        return rank(self, ownEnd, voter -> saidSilent(voter, failureDetection, now));
+    int rankOf(NodeName self, LogEnd ownEnd, Duration enough, long now) {
+        return rank(self, ownEnd, voter -> saidSilent(voter, enough, now));
     }
 
     /** Like {@link #rankOf}, but among the voters that answered that they have no leader. */

@@ -201,6 +201,32 @@ class FailureDetectorTest {
     }
 
     @Test
+    void theElectionBeginsOnePeriodBeforeD() {
+        var y = followingX(Y).passesWith(100, X, Z).passes(399);
+        assertThat(y.sent(Z, Message.SilenceAsk.class)).isEmpty();
+
+        y.passes(1).hears(Z, silent(lastAsked(y, Z), 399));
+        assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
+        y.passes(1).hears(Z, silent(lastAsked(y, Z), 400));
+
+        assertThat(y.did(HeartbeatEffect.StandForElection.class)).hasSize(1);
+    }
+
+    @Test
+    void aLeaderThatWasElectedEarlyReportsTheOldOneOnlyAfterD() {
+        var y = Scene.settled(Y).on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Z)))))
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)))
+                .passesWith(1000, X, Z).passesWith(400, Z).forget()
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3)));
+
+        confirmsSilence(y.passes(99));
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+        confirmsSilence(y.passes(1));
+
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
+    }
+
+    @Test
     void aWorseCandidateWaitsForTheBetterOne() {
         var z = followingX(Z).passes(500);
 
