@@ -3,6 +3,8 @@ package org.quorate.daemon;
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -17,10 +19,12 @@ import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.dc.DcState;
+import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.membership.AgreedLog;
+import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.assembly.MembershipAssembly;
@@ -78,7 +82,13 @@ final class Daemon implements AutoCloseable {
         }
     }
 
-    private Daemon(DaemonSettings settings) throws IOException, LogStartFailed {
+    /** Starts a guardian from its script. */
+    interface GuardianStart {
+
+        Guardian start(ExecutorSettings settings, Path script) throws IOException;
+    }
+
+    private Daemon(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         this.settings = settings;
         places = new VoterAddresses(settings.peers());
         Files.createDirectories(settings.folders().run());
@@ -100,7 +110,7 @@ final class Daemon implements AutoCloseable {
                 new EntryReaders(life, new Narrator(Instant.now()), inquiries, alerts, drills, history));
         membership = MembershipAssembly.open(voter, keys, replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
-        guardian = Guardian.start(ExecutorSetUp.of(settings),
+        guardian = guardians.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
         voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
@@ -133,7 +143,7 @@ final class Daemon implements AutoCloseable {
             control.follow(event);
             loop.offer(event);
         });
-        drills.wire(new Drills.Parts(control, membership::mute));
+        drills.wire(new Drills.Parts(control, this::mute));
         startThreads();
         api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
         ports = openPorts();
@@ -172,7 +182,11 @@ final class Daemon implements AutoCloseable {
      * @throws LogStartFailed when the log is damaged, missing, or its address is in use
      */
     static Daemon start(DaemonSettings settings) throws IOException, LogStartFailed {
-        var daemon = new Daemon(settings);
+        return start(settings, Guardian::start);
+    }
+
+    static Daemon start(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
+        var daemon = new Daemon(settings, guardians);
         LOG.info("quorated runs node={} cluster={} socket={}", settings.node(), settings.cluster(),
                 settings.folders().socket());
         return daemon;
@@ -236,6 +250,15 @@ final class Daemon implements AutoCloseable {
     /** Requests a clean leave; {@link #await} waits for it. */
     void leave() {
         loop.offer(new NodeEvent.LeaveAsked());
+    }
+
+    boolean leads() {
+        return log().leadership() instanceof Leadership.Leads;
+    }
+
+    /** Drops this node's heartbeats for that long. */
+    void mute(Duration length) {
+        membership.mute(length);
     }
 
     Control control() {

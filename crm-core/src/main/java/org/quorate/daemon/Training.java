@@ -14,17 +14,20 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Answer;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.executor.Guardian;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
@@ -34,19 +37,21 @@ import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.Constraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Score;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 
 /**
  * The training run for the daemon's ahead-of-time cache ({@code quorated --train FOLDER}). Three nodes on
- * loopback, in one process, run a group and lose its node. A class that this run does not use is later
- * loaded slowly from its jar.
+ * loopback, in one process, run a group on their DC. That node is lost, starts again from its log and gets
+ * the group back. A class that this run does not use is later loaded slowly from its jar.
  */
 final class Training {
 
@@ -55,6 +60,9 @@ final class Training {
             new NodeName("t3"));
     private static final ResourceId FIRST = new ResourceId("first");
     private static final ResourceId DUMMY = new ResourceId("dummy");
+    private static final ResourceId GROUP = new ResourceId("group");
+    /** A guardian ends the processes that carry its cluster's name, so two builds must not share one. */
+    private static final String CLUSTER = "training-" + ProcessHandle.current().pid();
 
     /** The commands that agents call during a recovery. */
     private static final List<String> COMMANDS = List.of(
@@ -65,7 +73,7 @@ final class Training {
             "{\"command\":\"cibadmin\",\"arguments\":[\"-D\",\"-X\",\"<rsc_location id='x'/>\"]}");
 
     private final SortedMap<NodeName, Daemon> daemons = new TreeMap<>();
-    private final SortedMap<NodeName, Path> sockets = new TreeMap<>();
+    private final SortedMap<NodeName, DaemonSettings> nodes = new TreeMap<>();
 
     private Training() {}
 
@@ -97,36 +105,48 @@ final class Training {
     private void train(Path folder)
             throws IOException, LogStartFailed, InterruptedException, ExecutionException, TimeoutException {
         for (var settings : settings(folder)) {
-            sockets.put(settings.node(), settings.folders().socket());
-            daemons.put(settings.node(), Daemon.start(settings));
+            nodes.put(settings.node(), settings);
+            start(settings.node());
         }
         for (var daemon : daemons.values()) {
             await(daemon, control -> control.state().nodes().keySet().containsAll(NODES));
         }
+        var home = NODES.stream().filter(node -> daemon(node).leads()).findFirst().orElse(NODES.getFirst());
         for (var daemon : daemons.values()) {
-            submit(daemon);
+            submit(daemon, home);
         }
-        for (var socket : sockets.values()) {
-            ask(socket, "GET /v1/status", "");
+        for (var settings : nodes.values()) {
+            ask(settings.folders().socket(), "GET /v1/status", "");
             for (var command : COMMANDS) {
-                ask(socket, "POST /v1/agent/command", command);
+                ask(settings.folders().socket(), "POST /v1/agent/command", command);
             }
         }
-        var any = daemons.values().iterator().next();
-        await(any, control -> place(control).isPresent());
-        var lost = place(any.control()).orElseThrow();
-        var gone = daemons.remove(lost);
-        if (gone != null) {
-            gone.close();
-        }
-        var left = daemons.values().iterator().next();
-        await(left, control -> place(control).filter(node -> daemons.containsKey(node)).isPresent());
+        await(daemon(home), control -> runs(control, home));
+        loseAndRestart(home);
     }
 
-    private static Optional<NodeName> place(Control control) {
-        return NODES.stream().filter(
-                node -> control.state().resource(DUMMY).on(node).activity() instanceof Activity.Active)
-                .findFirst();
+    private void loseAndRestart(NodeName lost)
+            throws IOException, LogStartFailed, InterruptedException, ExecutionException, TimeoutException {
+        var others = NODES.stream().filter(node -> !node.equals(lost)).toList();
+        var witness = daemon(others.getFirst());
+        daemon(lost).mute(LIMIT);
+        await(witness, control -> others.stream().anyMatch(node -> runs(control, node)));
+        Objects.requireNonNull(daemons.remove(lost)).close();
+        start(lost);
+        await(witness, control -> runs(control, lost)
+                && others.stream().noneMatch(node -> runs(control, node)));
+    }
+
+    private void start(NodeName node) throws IOException, LogStartFailed {
+        daemons.put(node, Daemon.start(Objects.requireNonNull(nodes.get(node)), Guardian::startForTraining));
+    }
+
+    private Daemon daemon(NodeName node) {
+        return Objects.requireNonNull(daemons.get(node));
+    }
+
+    private static boolean runs(Control control, NodeName node) {
+        return control.state().resource(DUMMY).on(node).activity() instanceof Activity.Active;
     }
 
     private static void readSettings(Path folder, Quorated quorated) throws IOException {
@@ -147,7 +167,7 @@ final class Training {
         }
         var all = new ArrayList<DaemonSettings>();
         for (var node : NODES) {
-            all.add(new DaemonSettings("training", node, peers,
+            all.add(new DaemonSettings(CLUSTER, node, peers,
                     new DaemonSettings.Folders(setup.dataFolder(node),
                             folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder(),
                             Path.of("")),
@@ -158,14 +178,16 @@ final class Training {
     }
 
     /** Submits commands. Every node does so, which also exercises forwarding to the leader. */
-    private static void submit(Daemon daemon)
+    private static void submit(Daemon daemon, NodeName home)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         var edit = new Command.EditConfiguration(UUID.randomUUID().toString(), Instant.now(),
                 new Origin("train", "train", "train"), "", -1,
                 List.of(new ConfigurationEdit.PutResource(dummy(FIRST)),
                         new ConfigurationEdit.PutResource(dummy(DUMMY)),
-                        new ConfigurationEdit.PutResource(new Resource.Group(new ResourceId("group"),
-                                List.of(FIRST, DUMMY), List.of(), List.of()))));
+                        new ConfigurationEdit.PutResource(
+                                new Resource.Group(GROUP, List.of(FIRST, DUMMY), List.of(), List.of())),
+                        new ConfigurationEdit.PutConstraint(new Constraint.Location(new ResourceId("home"),
+                                GROUP, new Constraint.Preference.OfNode(home, Score.INFINITY)))));
         var answer = daemon.control().submit(edit, LIMIT).toCompletableFuture().get(LIMIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         if (!(answer instanceof Answer.Said)) {
@@ -184,27 +206,23 @@ final class Training {
         }
     }
 
+    /** All at once, because Ratis takes up to a second to close. */
     private void close(PrintStream err) {
-        for (var daemon : daemons.values()) {
-            try {
-                daemon.close();
-            } catch (IOException e) {
-                err.println("quorated: training: " + e.getMessage());
-            }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            daemons.values().forEach(daemon -> threads.execute(() -> {
+                try {
+                    daemon.close();
+                } catch (IOException e) {
+                    err.println("quorated: training: " + e.getMessage());
+                }
+            }));
         }
     }
 
-    /**
-     * An at-least-one resource, so that no guardian is armed. On a busy machine a guardian would kill this
-     * process for a lost lease.
-     */
     private static Primitive dummy(ResourceId id) {
-        var meta = new TreeMap<String, String>();
-        meta.put("exclusivity", "at-least-one");
         var interval = new TreeMap<String, String>();
         interval.put("interval", "1s");
-        return new Primitive(id, new AgentName("ocf", "quorate", "Dummy"), List.of(),
-                List.of(NvSet.of(meta)),
+        return new Primitive(id, new AgentName("ocf", "quorate", "Dummy"), List.of(), List.of(),
                 List.of(new Operation("monitor", interval, NvSet.of(new TreeMap<>()))));
     }
 

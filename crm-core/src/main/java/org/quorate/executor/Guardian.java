@@ -74,10 +74,19 @@ public final class Guardian implements AutoCloseable {
      * @throws IOException if it cannot be started; this node then has no guardian
      */
     public static Guardian start(ExecutorSettings settings, Path script) throws IOException {
+        return start(settings, script, ProcessHandle.current().pid());
+    }
+
+    /** Starts a guardian that never kills this process. Only for a build's training, which serves nothing. */
+    public static Guardian startForTraining(ExecutorSettings settings, Path script) throws IOException {
+        return start(settings, script, OrderFiles.NO_DAEMON);
+    }
+
+    private static Guardian start(ExecutorSettings settings, Path script, long daemon) throws IOException {
         var run = Files.createDirectories(settings.folders().run());
         var self = ProcessTable.stat(ProcessHandle.current().pid())
                 .orElseThrow(() -> new IOException("/proc does not show this process"));
-        var files = OrderFiles.inherit(run, self);
+        var files = OrderFiles.inherit(run, daemon, self.startTicks());
         var command = command(settings, script);
         long now = enforceInherited(files, command, Long.MIN_VALUE);
         var earlier = readNoted(run);

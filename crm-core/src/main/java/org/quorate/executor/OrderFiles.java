@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.executor.ProcessTable.Stat;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
@@ -24,12 +23,16 @@ import org.quorate.state.Guard;
  */
 final class OrderFiles implements AutoCloseable {
 
+    /** The pid in orders that name no daemon to kill. */
+    static final long NO_DAEMON = 0;
+
     private static final long NANOS_PER_MS = 1_000_000;
     private static final int WORDS_OF_A_HOLD = 13;
 
     private final Path run;
     private final TwinRecord record;
-    private final Stat self;
+    private final long pid;
+    private final long startTicks;
     /** What {@code deadline} says. */
     private Line written;
     /** The line that the guardian takes for an outdated one, because the holds replace it. */
@@ -51,9 +54,10 @@ final class OrderFiles implements AutoCloseable {
         }
     }
 
-    private OrderFiles(Path run, Stat self) throws IOException {
+    private OrderFiles(Path run, long pid, long startTicks) throws IOException {
         this.run = run;
-        this.self = self;
+        this.pid = pid;
+        this.startTicks = startTicks;
         var numbers = TwinRecord.read(run.resolve("deadline"));
         written = numbers.size() < 3
                 ? new Line(0, 0, 0)
@@ -62,8 +66,8 @@ final class OrderFiles implements AutoCloseable {
     }
 
     /** Takes over the orders of the previous daemon. They stay in force, but name no daemon to kill. */
-    static OrderFiles inherit(Path run, Stat self) throws IOException {
-        var files = new OrderFiles(run, self);
+    static OrderFiles inherit(Path run, long pid, long startTicks) throws IOException {
+        var files = new OrderFiles(run, pid, startTicks);
         try {
             files.takeOver();
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
@@ -83,13 +87,13 @@ final class OrderFiles implements AutoCloseable {
                 inherited = Optional.of(new GuardOrders(
                         valid.baseMs() == 0 ? GuardOrders.NO_BASE : valid.baseMs() * NANOS_PER_MS,
                         parse(lines.subList(2, lines.size()))));
-                write(new Line(valid.baseMs(), 0, valid.startTicks()));
+                write(new Line(valid.baseMs(), NO_DAEMON, valid.startTicks()));
                 return;
             }
             Files.delete(file);
         }
         // No earlier release writes this line, so later holds cannot mistake one of theirs for it.
-        write(new Line(written.baseMs(), 0, self.startTicks()));
+        write(new Line(written.baseMs(), NO_DAEMON, startTicks));
     }
 
     /** The inherited orders; empty if there are none, or only the one deadline of an earlier release. */
@@ -104,12 +108,12 @@ final class OrderFiles implements AutoCloseable {
 
     /** Drops the deadline of an earlier release, once it has been enforced. */
     void dropUnlisted() throws IOException {
-        write(new Line(0, 0, self.startTicks()));
+        write(new Line(0, NO_DAEMON, startTicks));
     }
 
     void write(GuardOrders orders) throws IOException {
         var line = new Line(orders.base() == GuardOrders.NO_BASE ? 0 : Math.max(1, ms(orders.base())),
-                self.pid(), self.startTicks());
+                pid, startTicks);
         boolean isMistakable = replaced.equals(Optional.of(line));
         if (isMistakable || !holds.equals(Optional.of(orders.holds()))) {
             var lines = new ArrayList<>(List.of(written.text(), line.text()));

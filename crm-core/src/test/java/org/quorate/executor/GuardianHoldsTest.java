@@ -51,7 +51,8 @@ class GuardianHoldsTest {
         db = shop.service("db");
         daemon = new ProcessBuilder("sleep", "1000").start();
         guardian = Guardian.start(shop.settings, SCRIPT);
-        files = OrderFiles.inherit(run, ProcessTable.stat(daemon.pid()).orElseThrow());
+        files = OrderFiles.inherit(run, daemon.pid(),
+                ProcessTable.stat(daemon.pid()).orElseThrow().startTicks());
     }
 
     @AfterEach
