@@ -76,7 +76,8 @@ final class OutputFolder {
     /** The next sweep comes soon while a service prints without pause. */
     private void sweep() {
         isPlanned.set(false);
-        long longest = -1;
+        boolean isAnyLeft = false;
+        boolean isFlooded = false;
         try (var files = Files.newDirectoryStream(folder)) {
             for (var file : files) {
                 if (inUse.contains(file)) {
@@ -87,18 +88,18 @@ final class OutputFolder {
                     AgentOutput.delete(file);
                     continue;
                 }
-
-                longest = Math.max(longest, length);
+                isAnyLeft = true;
                 if (length > AgentOutput.KEPT) {
+                    isFlooded = true;
                     AgentOutput.cut(file);
                 }
             }
         } catch (IOException e) {
-            longest = 0;
+            isAnyLeft = true;
             LOG.warn("cannot clean up output folder={}: {}", folder, e.getMessage());
         }
-        if (longest >= 0) {
-            plan(longest > AgentOutput.KEPT ? FLOODED : QUIET);
+        if (isAnyLeft) {
+            plan(isFlooded ? FLOODED : QUIET);
         }
     }
 }
