@@ -46,8 +46,8 @@ record SignedSnapshot(Path file, Ledger ledger, long stateAt) {
         return ledger.keyring().orElseThrow();
     }
 
-    Snapshots.Blocks state() throws IOException {
-        return new Snapshots.Blocks(file, stateAt, CODE_BYTES);
+    FileBlocks state() throws IOException {
+        return new FileBlocks(file, stateAt, CODE_BYTES);
     }
 
     boolean isSignedWith(HeldKeys keys) throws IOException {
@@ -56,8 +56,8 @@ record SignedSnapshot(Path file, Ledger ledger, long stateAt) {
         if (mac.isEmpty() || signed < stateAt) {
             return false;
         }
-        try (var content = new Snapshots.Blocks(file, 0, CODE_BYTES);
-                var code = new Snapshots.Blocks(file, signed, 0)) {
+        try (var content = new FileBlocks(file, 0, CODE_BYTES);
+                var code = new FileBlocks(file, signed, 0)) {
             content.forEachRemaining(mac.get()::update);
             return MessageDigest.isEqual(mac.get().doFinal(), code.next());
         }

@@ -195,7 +195,7 @@ final class SignedState {
         follow(signed.map(SignedSnapshot::ledger).orElse(Ledger.EMPTY));
         marked = Optional.empty();
         vouchedFor = Optional.empty();
-        try (var blocks = signed.isPresent() ? signed.get().state() : new Snapshots.Blocks(file, 0, 0)) {
+        try (var blocks = signed.isPresent() ? signed.get().state() : new FileBlocks(file, 0, 0)) {
             long last = state.restore(index, blocks);
             ears.restored();
             return last;

@@ -9,9 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -48,7 +46,6 @@ final class Snapshots extends SimpleStateMachineStorage {
     private static final Duration END_LIMIT = Duration.ofSeconds(20);
     private static final long NONE = -1;
     private static final String UNFINISHED = ".writing";
-    private static final int BLOCK = 1 << 16;
 
     private final Object names = new Object();
     /** The folder in which Ratis collects a snapshot from the leader until it is complete. */
@@ -281,48 +278,6 @@ final class Snapshots extends SimpleStateMachineStorage {
         }
         try (var files = Files.walk(folder)) {
             return files.filter(file -> !file.equals(folder)).toList();
-        }
-    }
-
-    /** The bytes of a file, block by block. */
-    static final class Blocks implements Iterator<byte[]>, AutoCloseable {
-
-        private final FileChannel channel;
-        private long left;
-
-        /** Leaves out so many bytes at the start and at the end. */
-        Blocks(Path file, long head, long tail) throws IOException {
-            channel = FileChannel.open(file, StandardOpenOption.READ);
-            left = channel.position(head).size() - head - tail;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return left > 0;
-        }
-
-        @Override
-        public byte[] next() {
-            if (left <= 0) {
-                throw new NoSuchElementException();
-            }
-            var block = ByteBuffer.allocate((int) Math.min(left, BLOCK));
-            try {
-                while (block.hasRemaining()) {
-                    if (channel.read(block) < 0) {
-                        throw new IOException("the file became shorter while it was read");
-                    }
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            left -= block.capacity();
-            return block.array();
-        }
-
-        @Override
-        public void close() throws IOException {
-            channel.close();
         }
     }
 }

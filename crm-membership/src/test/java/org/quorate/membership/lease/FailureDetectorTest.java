@@ -25,18 +25,18 @@ class FailureDetectorTest {
                 .on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Y), owner(Z))))).forget();
     }
 
-    private static Scene followingX(NodeName self) {
+    static Scene followingX(NodeName self) {
         var node = Scene.settled(self);
         node.hears(X, node.twoWay(6));
         return node.on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)))
                 .on(new HeartbeatEvent.LogGrew(new LogEnd(2, 6))).forget();
     }
 
-    private static Message.SilenceTell silent(long inquiry, long ms) {
+    static Message.SilenceTell silent(long inquiry, long ms) {
         return new Message.SilenceTell(inquiry, ms * 1_000_000, new LogEnd(2, 6));
     }
 
-    private static long lastAsked(Scene scene, NodeName to) {
+    static long lastAsked(Scene scene, NodeName to) {
         return scene.sent(to, Message.SilenceAsk.class).getLast().inquiry();
     }
 
@@ -190,71 +190,6 @@ class FailureDetectorTest {
         assertThat(y.state.contactUntil(Scene.TIMINGS)).isEqualTo((y.nowMs + 300) * 1_000_000);
     }
 
-    @Test
-    void theBestCandidateStartsAnElectionWhenAMajorityMissesTheLeader() {
-        var y = followingX(Y).passes(500);
-
-        y.hears(Z, silent(lastAsked(y, Z), 505));
-
-        assertThat(y.did(HeartbeatEffect.StandForElection.class))
-                .containsExactly(new HeartbeatEffect.StandForElection(X, 2));
-    }
-
-    @Test
-    void theElectionBeginsOnePeriodBeforeD() {
-        var y = followingX(Y).passesWith(100, X, Z).passes(399);
-        assertThat(y.sent(Z, Message.SilenceAsk.class)).isEmpty();
-
-        y.passes(1).hears(Z, silent(lastAsked(y, Z), 399));
-        assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
-        y.passes(1).hears(Z, silent(lastAsked(y, Z), 400));
-
-        assertThat(y.did(HeartbeatEffect.StandForElection.class)).hasSize(1);
-    }
-
-    @Test
-    void aLeaderThatWasElectedEarlyReportsTheOldOneOnlyAfterD() {
-        var y = Scene.settled(Y).on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Z)))))
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)))
-                .passesWith(1000, X, Z).passesWith(400, Z).forget()
-                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3)));
-
-        confirmsSilence(y.passes(99));
-        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
-        confirmsSilence(y.passes(1));
-
-        assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
-    }
-
-    @Test
-    void aWorseCandidateWaitsForTheBetterOne() {
-        var z = followingX(Z).passes(500);
-
-        z.hears(Y, silent(lastAsked(z, Y), 505));
-        assertThat(z.did(HeartbeatEffect.StandForElection.class)).isEmpty();
-        z.passes(125);
-
-        assertThat(z.did(HeartbeatEffect.StandForElection.class)).hasSize(1);
-    }
-
-    @Test
-    void candidatesRankByLogEndBeforeName() {
-        var z = followingX(Z).on(new HeartbeatEvent.LogGrew(new LogEnd(2, 7))).passes(500);
-
-        z.hears(Y, silent(lastAsked(z, Y), 505));
-
-        assertThat(z.did(HeartbeatEffect.StandForElection.class)).hasSize(1);
-    }
-
-    @Test
-    void noElectionStartsWhileTheOthersHearTheLeader() {
-        var y = followingX(Y).passes(500);
-
-        y.hears(Z, silent(lastAsked(y, Z), 50)).passes(1000);
-
-        assertThat(y.did(HeartbeatEffect.StandForElection.class)).isEmpty();
-    }
-
     private static void confirmsSilence(Scene y) {
         y.sent(Z, Message.SilenceAsk.class).forEach(ask -> y.hears(Z, silent(ask.inquiry(), 30_000)));
     }
@@ -279,6 +214,20 @@ class FailureDetectorTest {
                 .passesWith(1000, X, Z).passesWith(500, Z).forget();
 
         confirmsSilence(y.on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3))));
+
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
+    }
+
+    @Test
+    void aLeaderThatWasElectedEarlyReportsTheOldOneOnlyAfterD() {
+        var y = Scene.settled(Y).on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Z)))))
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Follows(X, 2)))
+                .passesWith(1000, X, Z).passesWith(400, Z).forget()
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3)));
+
+        confirmsSilence(y.passes(99));
+        assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+        confirmsSilence(y.passes(1));
 
         assertThat(y.told(MembershipEvent.NodeSilent.class)).hasSize(1);
     }
