@@ -98,6 +98,7 @@ final class Training {
             return Quorated.REFUSED;
         } finally {
             training.close(err);
+            endGuardians();
             delete(folder);
         }
     }
@@ -216,6 +217,14 @@ final class Training {
                     err.println("quorated: training: " + e.getMessage());
                 }
             }));
+        }
+    }
+
+    /** They outlive their daemons, and would write to the folder while it is deleted. */
+    private static void endGuardians() {
+        for (var child : ProcessHandle.current().children().toList()) {
+            child.destroyForcibly();
+            var _ = child.onExit().completeOnTimeout(child, LIMIT.toSeconds(), TimeUnit.SECONDS).join();
         }
     }
 
