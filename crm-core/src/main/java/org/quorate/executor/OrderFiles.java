@@ -31,6 +31,8 @@ final class OrderFiles implements AutoCloseable {
 
     private final Path run;
     private final TwinRecord record;
+    /** The same file, by a link in a folder that the guardian does not watch. */
+    private final TwinRecord unwatched;
     private final long pid;
     private final long startTicks;
     /** What {@code deadline} says. */
@@ -49,6 +51,11 @@ final class OrderFiles implements AutoCloseable {
             return new Line(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
         }
 
+        boolean onlyPostpones(Line before, long nowMs) {
+            return nowMs < before.baseMs && before.baseMs <= baseMs && pid == before.pid
+                    && startTicks == before.startTicks;
+        }
+
         String text() {
             return baseMs + " " + pid + " " + startTicks;
         }
@@ -63,6 +70,9 @@ final class OrderFiles implements AutoCloseable {
                 ? new Line(0, 0, 0)
                 : new Line(numbers.get(0), numbers.get(1), numbers.get(2));
         record = TwinRecord.open(run.resolve("deadline"));
+        var link = Files.createDirectories(run.resolve("unwatched")).resolve("deadline");
+        Files.deleteIfExists(link);
+        unwatched = TwinRecord.open(Files.createLink(link, run.resolve("deadline")));
     }
 
     /** Takes over the orders of the previous daemon. They stay in force, but name no daemon to kill. */
@@ -127,8 +137,10 @@ final class OrderFiles implements AutoCloseable {
         write(line);
     }
 
+    /** The guardian need not wake for a later deadline. It reads the file again when the old one is due. */
     private void write(Line line) throws IOException {
-        record.write(line.baseMs(), line.pid(), line.startTicks());
+        var file = line.onlyPostpones(written, Posix.bootTime().toMillis()) ? unwatched : record;
+        file.write(line.baseMs(), line.pid(), line.startTicks());
         written = line;
     }
 
@@ -169,5 +181,6 @@ final class OrderFiles implements AutoCloseable {
     @Override
     public void close() throws IOException {
         record.close();
+        unwatched.close();
     }
 }

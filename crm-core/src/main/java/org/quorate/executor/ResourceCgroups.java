@@ -73,7 +73,9 @@ final class ResourceCgroups {
             return Optional.empty();
         }
         try {
-            return Optional.of(Files.createDirectories(folder.resolve(resource)));
+            // Creating a folder that exists costs an exception.
+            var group = folder.resolve(resource);
+            return Optional.of(Files.isDirectory(group) ? group : Files.createDirectories(group));
         } catch (IOException e) {
             LOG.warn("no control group resource={}: {}", resource, e.getMessage());
             return Optional.empty();

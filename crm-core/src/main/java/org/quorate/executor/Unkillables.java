@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
@@ -120,9 +119,16 @@ final class Unkillables {
 
     /** The machine must be reset by the earliest deadline of the resources that are up. */
     private void setDeadline() {
-        orders.ifPresent(now -> reliance.ifPresent(on -> on.watchdog().resetBy(
-                up.stream().flatMap(resource -> Stream.ofNullable(now.holds().get(new ResourceId(resource))))
-                        .mapToLong(hold -> hold.resetAt(now.base())).min().orElse(Hold.NEVER))));
+        orders.ifPresent(now -> reliance.ifPresent(on -> on.watchdog().resetBy(earliestReset(now))));
+    }
+
+    private long earliestReset(GuardOrders now) {
+        long earliest = Hold.NEVER;
+        for (var resource : up) {
+            var hold = now.holds().get(new ResourceId(resource));
+            earliest = Math.min(earliest, hold == null ? Hold.NEVER : hold.resetAt(now.base()));
+        }
+        return earliest;
     }
 
     /** Drops the resources that no longer need a reset. */
