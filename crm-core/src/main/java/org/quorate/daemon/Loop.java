@@ -34,7 +34,7 @@ final class Loop implements AutoCloseable {
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
-    private volatile LocalState local;
+    private volatile NodeController.Step last;
     private Gathering gathering = Gathering.NONE;
     /** When the last step has asked to be woken. */
     private long wakeAt = Long.MAX_VALUE;
@@ -52,7 +52,7 @@ final class Loop implements AutoCloseable {
     }
 
     Loop(LocalState local, ReplicatedState replicated, Effects effects, BootClock clock) {
-        this.local = local;
+        last = NodeController.Step.before(local);
         this.replicated = replicated;
         this.effects = effects;
         this.clock = clock;
@@ -103,7 +103,7 @@ final class Loop implements AutoCloseable {
                     events.add(new NodeEvent.LeaveAsked());
                     handle(events);
                     events.clear();
-                    handle(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
+                    handle(List.of(new NodeEvent.LeaseEnded(last.state().mine(), why)));
                     effects.fail(why);
                 }
             }
@@ -112,7 +112,7 @@ final class Loop implements AutoCloseable {
     }
 
     private void handle(List<NodeEvent> events) {
-        var split = gathering.with(events, local, clock.nanos());
+        var split = gathering.with(events, last.state(), clock.nanos());
         gathering = split.waiting();
         boolean isAtRest = !split.due().isEmpty() && step(split.due());
         thread.wakeAt(Math.min(wakeAt, gathering.untilBootNanos()));
@@ -123,14 +123,15 @@ final class Loop implements AutoCloseable {
 
     /** Whether the node is ending its membership on request. Thread-safe. */
     boolean isLeaving() {
-        return !(local.phase() instanceof LocalState.Phase.Joining)
-                && !(local.phase() instanceof LocalState.Phase.In(_, var intent)
+        var phase = last.state().phase();
+        return !(phase instanceof LocalState.Phase.Joining)
+                && !(phase instanceof LocalState.Phase.In(_, var intent)
                         && intent != LocalState.Intent.LEAVE);
     }
 
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */
     SortedMap<ResourceId, ResourceOnNode> served() {
-        return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
+        return last.state().stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
     }
 
     /** The loop's scheduling priority. Thread-safe. */
@@ -145,9 +146,8 @@ final class Loop implements AutoCloseable {
 
     /** Returns whether the node is then at rest. */
     private boolean step(List<NodeEvent> events) {
-        var now = new Now(Instant.now(), clock.nanos());
-        var step = NodeController.step(local, events, now);
-        local = step.state();
+        var step = NodeController.step(last, events, new Now(Instant.now(), clock.nanos()));
+        last = step;
         wakeAt = Long.MAX_VALUE;
         for (var effect : step.effects()) {
             switch (effect) {
@@ -156,7 +156,7 @@ final class Loop implements AutoCloseable {
                 default -> effects.perform(effect);
             }
         }
-        return step.isAtRest(now);
+        return step.pace() == NodeController.Pace.AT_REST;
     }
 
     @Override

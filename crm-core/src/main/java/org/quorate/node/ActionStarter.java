@@ -47,6 +47,7 @@ final class ActionStarter {
                     return;
                 }
             }
+            step.hasWaitingActions |= !step.state.actions().hasSeen(action.id());
         }
     }
 

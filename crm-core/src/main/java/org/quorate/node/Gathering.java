@@ -38,6 +38,9 @@ public record Gathering(List<NodeEvent> events, long untilBootNanos) {
 
     /** Adds new events. A renewal of the lease never waits: it overtakes a long wait and ends a short one. */
     public Split with(List<NodeEvent> fresh, LocalState state, long now) {
+        if (events.isEmpty() && !hasBacklog(state)) {
+            return new Split(fresh, NONE);
+        }
         var all = new ArrayList<>(events);
         if (fresh.stream().anyMatch(NodeEvent.Applied.class::isInstance)) {
             all.removeIf(NodeEvent.Applied.class::isInstance);

@@ -6,7 +6,6 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
-import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Owners;
 
@@ -21,22 +20,31 @@ public final class NodeController {
     private NodeController() {}
 
     /** The new state and the effects of an event. */
-    public record Step(LocalState state, List<NodeEffect> effects) {
+    public record Step(LocalState state, List<NodeEffect> effects, Pace pace) {
 
         public Step {
             effects = List.copyOf(effects);
         }
 
-        /**
-         * Whether renewals of the lease would change nothing but its end, until another event comes. Only the
-         * newest is needed then, just before that event.
-         */
-        public boolean isAtRest(Now now) {
-            return state.phase() instanceof Phase.In && state.holdsLease(now)
-                    && state.graces().timers().isEmpty()
-                    && state.holds().orders().base() == GuardOrders.NO_BASE
-                    && effects.stream().noneMatch(NodeEffect.WakeAt.class::isInstance);
+        /** What stands for the last step before the first. */
+        public static Step before(LocalState initial) {
+            return new Step(initial, List.of(), Pace.BUSY);
         }
+    }
+
+    /** What renewals of the lease do, until another event comes. */
+    public enum Pace {
+        /** They change nothing but its end. Only the newest is needed, just before that event. */
+        AT_REST,
+        /** They only postpone the deadlines. */
+        STEADY,
+        /** They may do anything. */
+        BUSY
+    }
+
+    /** The same as the step from the last one's state, but cheaper for a steady node's renewal. */
+    public static Step step(Step last, List<NodeEvent> events, Now now) {
+        return Renewals.postponed(last, events, now).orElseGet(() -> step(last.state(), events, now));
     }
 
     public static Step step(LocalState before, NodeEvent event, Now now) {
@@ -73,7 +81,7 @@ public final class NodeController {
         var effects = new ArrayList<>(step.effects());
         GuardEffects.instruct(before, step.state, effects);
         WakeUps.next(step).ifPresent(effects::add);
-        return new Step(step.state, effects);
+        return new Step(step.state, effects, Renewals.pace(step, events, effects));
     }
 
     /**

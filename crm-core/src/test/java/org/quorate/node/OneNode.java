@@ -35,12 +35,14 @@ final class OneNode {
     private GuardOrders orders = GuardOrders.NONE;
     final List<NodeEffect> effects = new ArrayList<>();
     LocalState local;
+    NodeController.Step last;
     long now = START;
 
     private OneNode(Story story, String life, NodeStatus.Traits traits, Inheritance inheritance) {
         this.story = story;
         local = LocalState.initial(
                 new LocalState.Self(n("n1"), life, traits, inheritance, LocalState.Pausing.POSSIBLE));
+        last = NodeController.Step.before(local);
     }
 
     /** A node that has not joined yet, in a cluster where others have. */
@@ -98,10 +100,10 @@ final class OneNode {
 
     /** Several events are one batch. */
     List<NodeEffect> tell(NodeEvent... events) {
-        var step = NodeController.step(local, List.of(events), new Now(Story.NOON.plusNanos(now), now));
-        local = step.state();
+        last = CheckedStep.after(last, List.of(events), new Now(Story.NOON.plusNanos(now), now));
+        local = last.state();
         effects.clear();
-        effects.addAll(step.effects());
+        effects.addAll(last.effects());
         all(NodeEffect.Instruct.class).forEach(instruct -> orders = instruct.orders());
         return effects;
     }

@@ -6,13 +6,17 @@ import static org.quorate.state.Story.start;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.quorate.state.FeatureLevel;
+import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.Story;
 
 /** When the daemon may keep renewals of the lease from the controller. */
 class RestTest {
 
     private static boolean isAtRest(OneNode node) {
-        return new NodeController.Step(node.local, node.effects).isAtRest(new Now(Story.NOON, node.now));
+        return node.last.pace() == NodeController.Pace.AT_REST;
     }
 
     @Test
@@ -43,6 +47,27 @@ class RestTest {
         node.observeState();
 
         assertThat(isAtRest(node)).isFalse();
+    }
+
+    @Test
+    void aProbeThatWaitsForTheOtherNodeNeedsEveryRenewal() {
+        var node = OneNode.withGraces();
+        node.story.apply(Story.lost("n3", 1));
+        node.story.apply(
+                Story.joined("n3", 2, new Traits(Kind.ARBITER, Isolation.GUARDIAN, FeatureLevel.NEWEST)));
+        node.story.configure(Story.primitive("vip", "exclusivity", "at-least-one"));
+        node.story.apply(Story.lost("n1", 1));
+        node.pass(Duration.ofSeconds(10));
+        node.rejoin();
+        node.story.adopt(fresh(Story.probe("n1", 2, "vip")));
+
+        node.observeState();
+
+        assertThat(node.begun()).isEmpty();
+        assertThat(isAtRest(node)).isFalse();
+        node.now += Duration.ofSeconds(2).toNanos();
+        node.renew();
+        assertThat(node.begun()).isEqualTo("monitor vip");
     }
 
     @Test

@@ -30,7 +30,7 @@ final class EventLoops {
     private final SimulatedEffects performer;
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Queue<DcEvent> undecided = new ArrayDeque<>();
-    private LocalState local;
+    private NodeController.Step last;
     private DcState dc;
     private long nodeWake = NEVER;
     private long dcWake = NEVER;
@@ -46,13 +46,13 @@ final class EventLoops {
     EventLoops(SimulatedDaemon daemon, LocalState local, DcState dc, SimulatedEffects performer) {
         this.daemon = daemon;
         this.machine = daemon.machine();
-        this.local = local;
+        last = NodeController.Step.before(local);
         this.dc = dc;
         this.performer = performer;
     }
 
     LocalState local() {
-        return local;
+        return last.state();
     }
 
     DcState dc() {
@@ -150,11 +150,11 @@ final class EventLoops {
     }
 
     private void step(List<NodeEvent> events) {
-        var before = local;
+        var before = local();
         events.forEach(machine.promises()::before);
-        var step = NodeController.step(local, events,
+        var step = NodeController.step(last, events,
                 new Now(machine.clock().wall(), machine.clock().boot()));
-        local = step.state();
+        last = step;
         nodeWake = NEVER;
         if (stopAtStart > 0 && step.effects().stream().anyMatch(this::isStart)) {
             long length = stopAtStart;
@@ -162,7 +162,7 @@ final class EventLoops {
             machine.world().happened(FaultEffect.STOPPED_AT_START);
             machine.stopDaemon(length);
         }
-        machine.world().stepped(machine, before, local);
+        machine.world().stepped(machine, before, step.state());
         for (var effect : step.effects()) {
             switch (effect) {
                 case NodeEffect.WakeAt(var when) -> wakeNode(when);
