@@ -126,8 +126,11 @@ public final class ClusterUnderTest implements AutoCloseable {
     private void raiseFailureDetection() {
         await("the cluster takes a property", START, () -> {
             startStoppedDaemons(new TreeMap<>());
-            return cluster.crm(lab().nodes().getFirst(), "configure", "property",
-                    "failure-detection=" + DETECTION.toSeconds() + "s").succeeded();
+            var first = lab().nodes().getFirst();
+            // Each attempt starts a JVM, which takes the processor from the starting daemons.
+            return (first instanceof MachineNode || cluster.status(first).isPresent())
+                    && cluster.crm(first, "configure", "property",
+                            "failure-detection=" + DETECTION.toSeconds() + "s").succeeded();
         });
     }
 
