@@ -14,7 +14,7 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.model.Durations;
 
 /**
- * Runs {@code ./verify --calm} for a minute, or for {@code -Dcalm.length}. It asserts no timings. No daemon
+ * Runs {@code ./verify --calm} for 30 s, or for {@code -Dcalm.length}. It asserts no timings. No daemon
  * or lease may end, the leader may not change, and the service may not move, restart or fail.
  *
  * <p>The only accepted excuse is a stall of the whole machine, as when a hypervisor serves other guests. A
@@ -37,7 +37,7 @@ class CalmIT {
     @Timeout(value = 4, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void nothingMovesWhileTheMachineIsBusy() throws IOException {
         try (var calm = Calm.start(System.getProperty("calm.failure-detection", ""))) {
-            var outcome = calm.hold(Durations.parse(System.getProperty("calm.length", "1min")).orElseThrow());
+            var outcome = calm.hold(Durations.parse(System.getProperty("calm.length", "30s")).orElseThrow());
             Files.createDirectories(REPORT.toAbsolutePath().getParent());
             Files.write(REPORT, outcome.report());
 

@@ -27,7 +27,7 @@ import org.quorate.crmsh.lab.Poller;
 @Tag("alone")
 class LeadershipIT {
 
-    private static final int CHANGES = Integer.getInteger("leadership", 8);
+    private static final int CHANGES = Integer.getInteger("leadership", Way.values().length);
     private static final Path FILE = Path.of("..", "target", "leadership.md");
     private static final String BURDEN = "burden";
 
