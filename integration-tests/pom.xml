@@ -38,11 +38,12 @@
               <summaryFile>${project.build.directory}/failsafe-reports/summary-together.xml</summaryFile>
             </configuration>
           </execution>
-          <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection. -->
+          <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection.
+               A test with @Tag("by-name") runs only when its class is named to ./verify. -->
           <execution>
             <id>alone</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><groups>alone</groups></configuration>
+            <configuration><groups>alone</groups><excludedGroups>by-name</excludedGroups></configuration>
           </execution>
         </executions>
       </plugin>

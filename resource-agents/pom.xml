@@ -8,6 +8,8 @@
   </parent>
   <artifactId>resource-agents</artifactId>
   <packaging>jar</packaging>
+  <!-- Its tests mainly wait for agents. -->
+  <properties><test.forks>3</test.forks></properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>

@@ -91,7 +91,9 @@ class DatabaseIT {
         return kernelLog.subList(mended, kernelLog.size());
     }
 
+    /** In every build the reset of a machine that hangs is such a loss, only with no write under way. */
     @Test
+    @Tag("by-name")
     void theOtherMachineServesWhenOneLosesItsPower() throws IOException {
         var lost = test.active("database");
         var off = System.nanoTime();
@@ -157,6 +159,8 @@ class DatabaseIT {
 
         awaitOther(hangs, begun);
         assertThat(hangs.isAlive()).as("%s was not reset before", hangs.name()).isFalse();
+        test.mend();
+        assertThat(test.active("database")).isNotEqualTo(hangs);
     }
 
     /**
