@@ -16,8 +16,6 @@ final class AgentEnvironment {
     static final String NODE_MARK = "QUORATE_NODE";
     /** The control group that the process enters before it executes the agent. */
     static final String CGROUP = "QUORATE_CGROUP";
-    /** The soft limit of open files that the process sets before it executes the agent. */
-    static final String OPEN_FILES = "QUORATE_OPEN_FILES";
     /** Agents set promotion scores with {@code crm_attribute -p} from feature set 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";
     static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -54,9 +52,6 @@ final class AgentEnvironment {
         environment.put("HA_SBIN_DIR", settings.folders().helpers().toString());
         environment.put(NODE_MARK, settings.nodeToken());
         environment.put("QUORATE_RUN", settings.folders().run().toString());
-        if (!settings.openFiles().isEmpty()) {
-            environment.put(OPEN_FILES, settings.openFiles());
-        }
         return environment;
     }
 

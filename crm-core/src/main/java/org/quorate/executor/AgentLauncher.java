@@ -162,7 +162,7 @@ final class AgentLauncher {
         var error = output.open("err", kept);
         try {
             var told = unsealing.of(spawn);
-            var process = AgentProcess.start(told.spawn(), record(), settings.work(), List.of(out, error));
+            var process = AgentProcess.start(told.spawn(), record(), settings, out, error);
             run.started(process);
             var end = process.await(timeout);
             return new Ended.Ran(end, told.masked(out.text()), told.masked(error.text()));

@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +34,6 @@ final class AgentOutput {
 
     Path file() {
         return file;
-    }
-
-    /** Creates the file. It may hold secrets, so only its owner can read it, whatever the umask. */
-    void create() throws IOException {
-        Files.createFile(file,
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     }
 
     /** Truncates an oversized file. Its writers append, so they continue at the start. */

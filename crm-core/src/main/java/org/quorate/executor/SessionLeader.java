@@ -1,8 +1,6 @@
 package org.quorate.executor;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -11,84 +9,94 @@ import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.membership.libc.LibcFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.quorate.membership.libc.NativeBytes;
 
-/**
- * A child process whose pid, group and session are one number.
- *
- * @param exit its exit status, or 128 plus the signal that ended it
- */
-record SessionLeader(long pid, Future<Integer> exit) {
+/** A child process whose pid, group and session are one number. A thread of its own starts and awaits it. */
+final class SessionLeader {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionLeader.class);
-    private static final ExecutorService WAITERS = Executors
-            .newCachedThreadPool(Thread.ofPlatform().name("agent-exit").daemon().factory());
-    /** Since glibc 2.34. Without it a service would inherit the daemon's sockets. */
-    private static final boolean CAN_SPAWN = LibcFunction.exists("posix_spawn_file_actions_addclosefrom_np");
+    private static final ExecutorService PARENTS = Executors
+            .newCachedThreadPool(Thread.ofPlatform().name("agent-parent").daemon().factory());
+    /** That function came with glibc 2.34. Without it a service would inherit the daemon's sockets. */
+    private static final boolean IS_DIRECT = CallChain.isPossible() && LibcFunction.exists("closefrom");
+    private static final int KILLED = 128 + 9;
 
     /**
-     * What to start. Both outputs are appended to files that exist.
+     * What to start. It enters the group that {@link AgentEnvironment#CGROUP} names, if any.
      *
-     * @param command begins with an absolute path
+     * @param openFiles the soft limit of open files; empty to inherit it
+     * @param record gets its {@code /proc/self/stat} line before the command runs
+     * @param out a new file, like {@code error}. It may hold secrets, so only its owner can read it
      */
-    record Launch(List<String> command, Map<String, String> environment, Path folder, Path out, Path error) {}
+    record Launch(List<String> command, Map<String, String> environment, String openFiles, Path folder,
+            Path record, Path out, Path error) {}
+
+    /** 0 until the process exists. The kernel writes it. */
+    private final NativeBytes pid = NativeBytes.of(Integer.BYTES);
+    private final FutureTask<Integer> exit;
+    private volatile boolean isKilled;
+
+    private SessionLeader(Launch launch, String input) {
+        exit = new FutureTask<>(() -> run(launch, input));
+    }
 
     /** The input is written to its stdin, which is then closed. Empty input means /dev/null. */
-    static SessionLeader start(Launch launch, String input) throws IOException {
-        if (!CAN_SPAWN || !input.isEmpty()) {
-            return startByHelpers(launch, input);
-        }
-        int pid = PosixSpawn.start(launch);
-        return new SessionLeader(pid, WAITERS.submit(() -> PosixSpawn.reap(pid)));
+    static SessionLeader start(Launch launch, String input) {
+        var leader = new SessionLeader(launch, input);
+        PARENTS.execute(leader.exit);
+        return leader;
     }
 
-    /** The JVM's helper and setsid come first. A child leads no group, so setsid does not fork. */
-    private static SessionLeader startByHelpers(Launch launch, String input) throws IOException {
-        var builder = new ProcessBuilder("setsid").directory(launch.folder().toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(launch.out().toFile()))
-                .redirectError(ProcessBuilder.Redirect.appendTo(launch.error().toFile()));
-        builder.command().addAll(launch.command());
-        builder.environment().clear();
-        builder.environment().putAll(launch.environment());
-        if (input.isEmpty()) {
-            builder.redirectInput(new File("/dev/null"));
+    private int run(Launch launch, String input) throws IOException, InterruptedException {
+        if (isKilled) {
+            return KILLED;
         }
-        var process = builder.start();
-        if (!input.isEmpty()) {
-            feed(process, input);
+        if (IS_DIRECT && input.isEmpty()) {
+            int started = DirectSpawn.start(launch, pid.address());
+            repeatKill();
+            return DirectSpawn.reap(started);
         }
-        return new SessionLeader(process.pid(), WAITERS.submit(() -> process.waitFor()));
+        var process = ShellSpawn.start(launch, input);
+        pid.buffer().putInt(0, (int) process.pid());
+        repeatKill();
+        return process.waitFor();
     }
 
-    /** Input that fits into the pipe does not block. A process that exits without reading is not an error. */
-    private static void feed(Process process, String input) {
-        try (var stdin = process.getOutputStream()) {
-            stdin.write(input.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            LOG.debug("did not read its input pid={}: {}", process.pid(), e.getMessage());
+    /** A kill may have come before the pid was known. */
+    private void repeatKill() {
+        if (isKilled) {
+            kill();
         }
     }
 
-    /** The exit status, if the process ends in that time. */
-    OptionalInt await(Duration limit) throws InterruptedException {
+    long pid() {
+        return pid.buffer().getInt(0);
+    }
+
+    /**
+     * The exit status, or 128 plus the signal that ended it, if the process ends in that time.
+     *
+     * @throws IOException if it was not started
+     */
+    OptionalInt await(Duration limit) throws IOException, InterruptedException {
         try {
             return OptionalInt.of(exit.get(limit.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException e) {
             return OptionalInt.empty();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the end of process " + pid + " cannot be awaited", e);
+            throw new IOException(e.getCause() instanceof IOException why ? why.getMessage() : e.getMessage(),
+                    e);
         }
     }
 
-    /** Kills its group, or the process alone if setsid has not run yet. */
+    /** Kills its group, or the process alone if it has none yet. */
     void kill() {
-        if (!exit.isDone() && !Posix.killGroup(pid)) {
-            var _ = Posix.kill(pid);
+        isKilled = true;
+        if (!exit.isDone() && !Posix.killGroup(pid())) {
+            var _ = Posix.kill(pid());
         }
     }
 }

@@ -2,64 +2,161 @@ package org.quorate.executor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With input the JVM starts the process, and without it glibc. The two must not differ. */
+/** With input a shell prepares the process, and without it calls of libc do. The two must not differ. */
+@ParameterizedClass
+@ValueSource(strings = {"", "input"})
 class SessionLeaderTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final int KILLED = 128 + 9;
+
+    private final String input;
+    private int launches;
 
     @TempDir
     Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "input"})
-    void itLeadsASessionAndInheritsNothing(String input) throws IOException, InterruptedException {
+    SessionLeaderTest(String input) {
+        this.input = input;
+    }
+
+    @Test
+    void itLeadsASessionAndInheritsNothing() throws IOException, InterruptedException {
         try (var _ = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var child = start(
-                    "cut -d' ' -f5,6 /proc/$$/stat; ls /proc/$$/fd; pwd -P; "
-                            + "echo \"$WORD$HOME\"; cat >&2; exit 7",
-                    "a b=$c", input);
+            var child = shell("cut -d' ' -f5,6 /proc/$$/stat; ls /proc/$$/fd; pwd -P; echo \"$WORD$HOME\"; "
+                    + "umask; ulimit -S -n; cat >&2; exit 7", Map.of("WORD", "a b=$c"));
             assertThat(child.await(LIMIT)).hasValue(7);
-            assertThat(Files.readAllLines(folder.resolve("out"))).containsExactly("before",
-                    child.pid() + " " + child.pid(), "0", "1", "2", folder.toRealPath().toString(), "a b=$c");
-            assertThat(folder.resolve("error")).hasContent(input);
+            assertThat(Files.readAllLines(file("out"))).containsExactly(child.pid() + " " + child.pid(), "0",
+                    "1", "2", folder.toRealPath().toString(), "a b=$c", "0026", "123");
+            assertThat(file("error")).hasContent(input);
+            assertThat(Files.getPosixFilePermissions(file("error")))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "input"})
-    void aSignalIsToldAsAShellTellsIt(String input) throws IOException, InterruptedException {
-        assertThat(start("kill -PIPE $$", "", input).await(LIMIT)).hasValue(128 + 13);
-        var child = start("sleep 60", "", input);
-        assertThat(child.await(Duration.ZERO)).isEmpty();
+    @Test
+    void itIsRecordedAndGetsEveryVariable() throws IOException, InterruptedException {
+        var child = start(List.of("perl", "-e", "$| = 1; print $ENV{'odd-name'}; sleep 60"),
+                Map.of("odd-name", "x=y"));
+        await().atMost(LIMIT).until(() -> file("out").toFile().length() > 0);
+
+        assertThat(file("out")).hasContent("x=y");
+        assertThat(ProcessTable.Stat.parse(Files.readString(file("record"))))
+                .hasValueSatisfying(stat -> assertThat(stat.pid()).isEqualTo(child.pid()))
+                .hasValueSatisfying(stat -> assertThat(OrphanAgents.isThere(stat)).isTrue());
         child.kill();
-        assertThat(child.await(LIMIT)).hasValue(128 + 9);
+        assertThat(child.await(LIMIT)).hasValue(KILLED);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"", "input"})
-    void whatCannotBePassedWholeStartsNothing(String input) {
-        assertThatThrownBy(() -> start("true", "x".repeat(1 << 22), input)).hasMessageContaining("too long");
-        assertThatThrownBy(() -> start("true\0; false", "", input)).isInstanceOf(IOException.class);
+    @Test
+    void aSignalIsToldAsAShellTellsIt() throws IOException, InterruptedException {
+        assertThat(shell("kill -PIPE $$", Map.of()).await(LIMIT)).hasValue(128 + 13);
+        assertThat(shell("kill -TERM $$", Map.of()).await(LIMIT)).hasValue(128 + 15);
     }
 
-    private SessionLeader start(String script, String word, String input) throws IOException {
-        return SessionLeader.start(
-                new SessionLeader.Launch(List.of("/bin/sh", "-c", script), Map.of("WORD", word), folder,
-                        Files.writeString(folder.resolve("out"), "before\n"),
-                        Files.writeString(folder.resolve("error"), "")),
-                input);
+    @Test
+    void aKillAtAnyMomentOfTheStartEndsIt() throws IOException, InterruptedException {
+        for (int round = 0; round < 50; round++) {
+            var child = shell("exec sleep 60", Map.of());
+            assertThat(child.await(Duration.ofNanos(round * 20_000L))).isEmpty();
+            child.kill();
+            assertThat(child.await(LIMIT)).hasValue(KILLED);
+        }
+    }
+
+    @Test
+    void manyStartAtOnceWhileTheHeapIsCollected() throws IOException, InterruptedException {
+        var children = IntStream.range(0, 40).mapToObj(status -> shell("exit " + status, Map.of())).toList();
+        System.gc();
+        for (int status = 0; status < children.size(); status++) {
+            assertThat(children.get(status).await(LIMIT)).hasValue(status);
+        }
+    }
+
+    @Test
+    void aScriptNeedsNoFirstLineButItsInterpreterMustExist() throws IOException, InterruptedException {
+        assertThat(start(List.of(script("exit \"$1\""), "5"), Map.of()).await(LIMIT)).hasValue(5);
+        assertThat(start(List.of(script("#!/no/such/shell")), Map.of()).await(LIMIT).orElseThrow())
+                .isIn(126, 127);
+        assertThat(file("error")).isNotEmptyFile();
+    }
+
+    @Test
+    void whatCannotBePassedWholeStartsNothing() {
+        assertThatThrownBy(() -> shell("true", Map.of("WORD", "x".repeat(1 << 22))).await(LIMIT))
+                .hasMessageContaining("too long");
+        assertThatThrownBy(() -> shell("true\0; false", Map.of()).await(LIMIT))
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void nothingStartsWithoutItsFolder() {
+        var launch = new SessionLeader.Launch(List.of("/bin/true"), Map.of(), "", folder.resolve("gone"),
+                file("record"), file("out"), file("error"));
+
+        assertThatThrownBy(() -> SessionLeader.start(launch, input).await(LIMIT))
+                .hasMessageContainingAll("gone", "No such file");
+    }
+
+    /** A pause can come just as a monitor begins. */
+    @Test
+    void itStopsInAFrozenGroupAndCanBeKilledThere() throws IOException, InterruptedException {
+        var groups = ResourceCgroups.open("test-" + UUID.randomUUID());
+        assumeTrue(groups.obstacleToFreezing().isEmpty(), "needs a writable cgroup v2");
+        try {
+            assertThat(groups.freeze("web", LIMIT)).isTrue();
+            var child = shell("echo ran",
+                    Map.of(AgentEnvironment.CGROUP, groups.of("web").orElseThrow().toString()));
+            await().atMost(LIMIT).until(() -> groups.processes("web").equals(Set.of(child.pid())));
+
+            child.kill();
+
+            assertThat(child.await(LIMIT)).hasValue(KILLED);
+            assertThat(file("out")).isEmptyFile();
+        } finally {
+            groups.killAll();
+            groups.removeEmpty();
+        }
+    }
+
+    private String script(String text) throws IOException {
+        return Files.setPosixFilePermissions(Files.writeString(file("script"), text + "\n"),
+                PosixFilePermissions.fromString("rwx------")).toString();
+    }
+
+    /** A file of the latest launch. */
+    private Path file(String name) {
+        return folder.resolve(name + launches);
+    }
+
+    private SessionLeader shell(String script, Map<String, String> environment) {
+        return start(List.of("/bin/sh", "-c", script), environment);
+    }
+
+    private SessionLeader start(List<String> command, Map<String, String> environment) {
+        launches++;
+        return SessionLeader
+                .start(new SessionLeader.Launch(command, environment, "123", folder, file("record"),
+                        file("out"), file("error")), input);
     }
 }

@@ -39,6 +39,11 @@ public final class LibcFunction {
         return new LibcFunction(library.findOrThrow(name));
     }
 
+    /** For C code that calls it. */
+    public long address() {
+        return address.address();
+    }
+
     /** Calls a function that returns an int. An address must be of an arena that stays open meanwhile. */
     public int call(long... arguments) {
         return (int) callForLong(arguments);

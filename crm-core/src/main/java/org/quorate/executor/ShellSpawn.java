@@ -1,0 +1,83 @@
+package org.quorate.executor;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.quorate.executor.SessionLeader.Launch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Does what {@link DirectSpawn} does, on any system: through the JVM's helper, setsid and a shell. */
+final class ShellSpawn {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShellSpawn.class);
+    private static final String PROLOGUE = "umask 026; read -r stat </proc/self/stat; "
+            + "{ echo \"$stat\" >\"$0\"; "
+            + "[ -z \"$QUORATE_CGROUP\" ] || echo 0 >\"$QUORATE_CGROUP/cgroup.procs\"; } 2>/dev/null; "
+            + "[ -z \"$1\" ] || ulimit -S -n \"$1\"; shift; unset stat; exec \"$@\"";
+    private static final Pattern SHELL_NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+    /** The prefix of variables that carry, as NAME=VALUE, the variables that a shell would drop. */
+    private static final String PACKED = "QUORATE_VARIABLE_";
+    private static final String UNPACK = "for (grep { /^" + PACKED + "/ } keys %ENV) "
+            + "{ my ($name, $value) = split /=/, delete $ENV{$_}, 2; $ENV{$name} = $value } "
+            + "exec { $ARGV[0] } @ARGV or exit 127";
+
+    private ShellSpawn() {}
+
+    /** A child leads no group, so setsid does not fork. */
+    static Process start(Launch launch, String input) throws IOException {
+        var builder = new ProcessBuilder("setsid", "/bin/sh", "-c", PROLOGUE, launch.record().toString(),
+                launch.openFiles()).directory(launch.folder().toFile())
+                .redirectOutput(created(launch.out())).redirectError(created(launch.error()));
+        passEnvironment(launch, builder);
+        builder.command().addAll(launch.command());
+        if (input.isEmpty()) {
+            builder.redirectInput(new File("/dev/null"));
+        }
+        var process = builder.start();
+        if (!input.isEmpty()) {
+            feed(process, input);
+        }
+        return process;
+    }
+
+    private static ProcessBuilder.Redirect created(Path output) throws IOException {
+        return ProcessBuilder.Redirect.appendTo(Files.createFile(output,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))).toFile());
+    }
+
+    /**
+     * A shell drops variables with invalid names, such as {@code OCF_RESKEY_admin-password}, so Perl restores
+     * them. They are never passed as arguments, which every user can read.
+     */
+    private static void passEnvironment(Launch launch, ProcessBuilder builder) {
+        var environment = builder.environment();
+        environment.clear();
+        int packed = 0;
+        for (var variable : launch.environment().entrySet()) {
+            if (SHELL_NAME.matcher(variable.getKey()).matches()) {
+                environment.put(variable.getKey(), variable.getValue());
+            } else {
+                environment.put(PACKED + packed, variable.getKey() + "=" + variable.getValue());
+                packed++;
+            }
+        }
+        if (packed > 0) {
+            builder.command().addAll(List.of("perl", "-e", UNPACK));
+        }
+    }
+
+    /** Input that fits into the pipe does not block. A process that exits without reading is not an error. */
+    private static void feed(Process process, String input) {
+        try (var stdin = process.getOutputStream()) {
+            stdin.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            LOG.debug("did not read its input pid={}: {}", process.pid(), e.getMessage());
+        }
+    }
+}
