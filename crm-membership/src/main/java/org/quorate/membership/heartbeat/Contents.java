@@ -38,7 +38,7 @@ final class Contents {
                 int length = Math.min(bytes.length, LONGEST_TEXT);
                 to.put(OBJECTION).putShort((short) length).put(bytes, 0, length);
             }
-            case Frame.Core(var message, var trailer, var epochs) -> {
+            case Frame.Core(var message, var trailer, var epochs, var quietTerm) -> {
                 write(message, to);
                 if (to.remaining() >= ReplicaTrailer.BYTES + Wire.MAC_BYTES) {
                     trailer.write(to);
@@ -46,6 +46,9 @@ final class Contents {
                 if (!epochs.equals(EpochTrailer.NONE)
                         && to.remaining() >= EpochTrailer.BYTES + Wire.MAC_BYTES) {
                     epochs.write(to);
+                }
+                if (quietTerm != LogControl.NOT_QUIET) {
+                    to.putLong(quietTerm);
                 }
             }
         }
@@ -92,8 +95,8 @@ final class Contents {
             case CHALLENGE -> new Frame.Challenge(from.getLong());
             case ECHO -> new Frame.Echo(from.getLong());
             case OBJECTION -> new Frame.Objection(text(from));
-            default ->
-                new Frame.Core(message(kind, from), ReplicaTrailer.read(from), EpochTrailer.read(from));
+            default -> new Frame.Core(message(kind, from), ReplicaTrailer.read(from), EpochTrailer.read(from),
+                    from.remaining() < Long.BYTES ? LogControl.NOT_QUIET : from.getLong());
         };
     }
 

@@ -20,11 +20,17 @@ record Frame(int link, NodeName from, NodeName to, long life, long toLife, long 
 
     sealed interface Content {}
 
-    /** A message of the heartbeat core, with its trailers. */
-    record Core(Message message, ReplicaTrailer trailer, EpochTrailer epochs) implements Content {
+    /**
+     * A message of the heartbeat core, with its trailers.
+     *
+     * @param quietTerm see {@link LogControl#quietTerm}
+     */
+    record Core(Message message, ReplicaTrailer trailer, EpochTrailer epochs, long quietTerm)
+            implements
+                Content {
 
         Core(Message message, ReplicaTrailer trailer) {
-            this(message, trailer, EpochTrailer.NONE);
+            this(message, trailer, EpochTrailer.NONE, LogControl.NOT_QUIET);
         }
     }
 

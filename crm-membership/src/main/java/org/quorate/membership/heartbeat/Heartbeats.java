@@ -280,6 +280,9 @@ public final class Heartbeats implements AutoCloseable {
             if (absences.endedBy(verified.from(), timings().lease(), now)) {
                 Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
             }
+            if (verified.quietTerm() != LogControl.NOT_QUIET) {
+                log.heardQuietTerm(verified.from(), verified.quietTerm());
+            }
             progress.heard(verified.from(), verified.message(), verified.trailer())
                     .ifPresent(this::reportStaleLog);
             step(new HeartbeatEvent.Received(verified.from(), verified.message()), link, now);

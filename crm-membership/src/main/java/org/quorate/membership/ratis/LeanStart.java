@@ -60,7 +60,7 @@ final class LeanStart {
         kept.signal();
     }
 
-    private static Object read(Object owner, String name) throws ReflectiveOperationException {
+    static Object read(Object owner, String name) throws ReflectiveOperationException {
         return field(owner.getClass(), name).get(owner);
     }
 

@@ -44,6 +44,11 @@ class WireTest {
         return new Frame.Core(message, new ReplicaTrailer(2, 3, 4711));
     }
 
+    private static Frame.Content quiet(EpochTrailer epochs) {
+        return new Frame.Core(new Message.Renew(new Incarnation(9), 1, 2, Message.Hearing.TWO_WAY),
+                new ReplicaTrailer(2, 3, 4711), epochs, 17);
+    }
+
     static Stream<Frame.Content> contents() {
         return Stream.of(new Frame.Challenge(-3), new Frame.Echo(4),
                 new Frame.Objection("two nodes, one näme"),
@@ -55,6 +60,7 @@ class WireTest {
                         new Message.Answer(new Incarnation(9), 1, Standing.LOST, 7, 3, List.of())),
                 core(
                         new Message.Answer(new Incarnation(9), 1, Standing.UNKNOWN, -1, 3, List.of())),
+                quiet(EpochTrailer.NONE), quiet(new EpochTrailer(5, 6, 0)),
                 core(new Message.SilenceAsk(3, OWNER)),
                 core(new Message.SilenceTell(3, 500, new LogEnd(2, 9))),
                 core(new Message.TakeoverAsk(8, List.of(OWNER, new Owner(N2, new Incarnation(1))))),
