@@ -18,9 +18,11 @@ final class IdleCost {
     private static final String SERVING = "with the monitors";
 
     private static final Duration WARM_UP = Duration.ofSeconds(20);
-    /** The JVM compiles a method after 200 calls, and the log's heartbeat comes once a second. */
+    /** The JVM compiles a method after 200 calls, and a monitor runs once a second. */
     private static final Duration COMPILING = Duration.ofMinutes(4);
-    private static final Duration LENGTH = Duration.ofSeconds(30);
+    private static final Duration BRIEF = Duration.ofSeconds(30);
+    /** One monitor more or less is 0.17 % of a core in 30 s, and so as much as the products differ. */
+    private static final Duration LONG = Duration.ofMinutes(3);
 
     record OfNode(double percent, double mebibytes) {}
 
@@ -40,7 +42,7 @@ final class IdleCost {
         nodes.add(scene.serving());
         var early = of(nodes);
         EventScene.sleep(COMPILING);
-        var costs = of(nodes);
+        var costs = over(LONG, nodes);
         scene.note(MEMORY, memory(costs));
         scene.note(PROCESSOR, processor(costs.subList(0, costs.size() - 1)));
         scene.note("in the first minute", processor(early.subList(0, early.size() - 1)));
@@ -50,12 +52,16 @@ final class IdleCost {
 
     static List<OfNode> of(List<LabNode> nodes) throws IOException {
         EventScene.sleep(WARM_UP);
+        return over(BRIEF, nodes);
+    }
+
+    private static List<OfNode> over(Duration length, List<LabNode> nodes) throws IOException {
         var before = processorMicros(nodes);
-        EventScene.sleep(LENGTH);
+        EventScene.sleep(length);
         var after = processorMicros(nodes);
         var costs = new ArrayList<OfNode>();
         for (var index = 0; index < nodes.size(); index++) {
-            costs.add(new OfNode(100.0 * (after.get(index) - before.get(index)) / (LENGTH.toNanos() / 1000.0),
+            costs.add(new OfNode(100.0 * (after.get(index) - before.get(index)) / (length.toNanos() / 1000.0),
                     memoryKib(nodes.get(index)) / 1024.0));
         }
         return costs;
