@@ -101,6 +101,18 @@ class GuardianHoldsTest {
     }
 
     @Test
+    void actsAtADeadlineThatWasPostponedWhileItSlept() throws IOException {
+        var holds = Map.of("web", SampleHolds.of(Guard.STOP, ZERO));
+        files.write(SampleHolds.orders(Duration.ofMillis(1200), holds));
+        var postponed = SampleHolds.orders(Duration.ofMillis(1700), holds);
+
+        files.write(postponed);
+
+        awaitDeath(web);
+        assertThat(Posix.bootTime().toNanos()).isGreaterThanOrEqualTo(postponed.base());
+    }
+
+    @Test
     void aHeldOverResourceIsDueAtItsCapWhateverTheBase() throws IOException {
         var capped = SampleHolds.of(Guard.STOP, ZERO).anchored(Posix.bootTime().toNanos(),
                 Hold.Follows.LEASE);

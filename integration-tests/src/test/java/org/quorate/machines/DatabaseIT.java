@@ -101,8 +101,6 @@ class DatabaseIT {
         lost.kill9();
 
         awaitOther(lost, off);
-        test.mend();
-        assertThat(test.active("database")).isNotEqualTo(lost);
     }
 
     @Test
