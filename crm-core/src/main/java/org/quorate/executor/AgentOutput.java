@@ -50,6 +50,9 @@ final class AgentOutput {
     }
 
     private byte[] tail() {
+        if (file.toFile().length() == 0) {
+            return earlier;
+        }
         try (var open = new RandomAccessFile(file.toFile(), "r")) {
             long length = open.length();
             int wanted = (int) Math.min(length, kept);

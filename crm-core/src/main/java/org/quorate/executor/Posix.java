@@ -2,22 +2,21 @@ package org.quorate.executor;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.quorate.membership.libc.BoottimeClock;
 import org.quorate.membership.libc.LibcFunction;
 
 /** The libc calls that Java lacks. All are thread-safe and non-blocking. */
 final class Posix {
 
-    private static final int CLOCK_BOOTTIME = 7;
     private static final int SIGKILL = 9;
     private static final int O_RDONLY = 0;
     private static final int F_SETLEASE = 1024;
     private static final int F_WRLCK = 1;
 
+    private static final BoottimeClock CLOCK = new BoottimeClock();
     private static final LibcFunction KILL = LibcFunction.named("kill");
-    private static final LibcFunction CLOCK_GETTIME = LibcFunction.named("clock_gettime");
     private static final LibcFunction OPEN = LibcFunction.named("open");
     private static final LibcFunction FCNTL = LibcFunction.named("fcntl");
     private static final LibcFunction CLOSE = LibcFunction.named("close");
@@ -26,15 +25,7 @@ final class Posix {
 
     /** Time since boot, suspend included. */
     static Duration bootTime() {
-        try (var arena = Arena.ofConfined()) {
-            var time = arena.allocate(ValueLayout.JAVA_LONG, 2);
-            int failed = CLOCK_GETTIME.call(CLOCK_BOOTTIME, time.address());
-            if (failed != 0) {
-                throw new IllegalStateException("this kernel has no CLOCK_BOOTTIME");
-            }
-            return Duration.ofSeconds(time.getAtIndex(ValueLayout.JAVA_LONG, 0),
-                    time.getAtIndex(ValueLayout.JAVA_LONG, 1));
-        }
+        return Duration.ofNanos(CLOCK.nanos());
     }
 
     /** Sends SIGKILL to a process. Returns whether it existed. */

@@ -1,12 +1,10 @@
 package org.quorate.executor;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 
@@ -18,31 +16,32 @@ final class TwinRecord implements AutoCloseable {
 
     private static final int DIGITS = 19;
 
-    private final FileChannel file;
+    /** Its code is much shorter than a channel's, which counts ten times a second with cold caches. */
+    private final RandomAccessFile file;
 
-    private TwinRecord(FileChannel file) {
+    private TwinRecord(RandomAccessFile file) {
         this.file = file;
     }
 
     /** Opens the file and keeps its content. */
     static TwinRecord open(Path file) throws IOException {
-        return new TwinRecord(
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        return new TwinRecord(new RandomAccessFile(file.toFile(), "rw"));
     }
 
     /** Overwrites in place, so the numbers have a fixed width. None may be negative. */
     void write(long... numbers) throws IOException {
-        var line = new StringBuilder();
-        for (long number : numbers) {
-            var digits = Long.toString(number);
-            line.repeat('0', DIGITS - digits.length()).append(digits).append(' ');
+        int length = numbers.length * (DIGITS + 1);
+        var lines = new byte[2 * length];
+        for (int place = 0; place < 2 * numbers.length; place++) {
+            int end = place * (DIGITS + 1) + DIGITS;
+            lines[end] = (byte) ((end + 1) % length == 0 ? '\n' : ' ');
+            long rest = numbers[place % numbers.length];
+            for (int at = end - 1; at >= end - DIGITS; at--, rest /= 10) {
+                lines[at] = (byte) ('0' + rest % 10);
+            }
         }
-        line.setCharAt(line.length() - 1, '\n');
-        var bytes = ByteBuffer.wrap(line.toString().repeat(2).getBytes(StandardCharsets.US_ASCII));
-        long at = 0;
-        while (bytes.hasRemaining()) {
-            at += file.write(bytes, at);
-        }
+        file.seek(0);
+        file.write(lines);
     }
 
     /** The numbers that an earlier run of the daemon wrote; none if the file is missing or empty. */

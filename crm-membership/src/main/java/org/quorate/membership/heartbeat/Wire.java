@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
-import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.HeartbeatKeys;
 
@@ -28,11 +28,12 @@ final class Wire {
     private static final byte VERSION = 1;
     static final int MAC_BYTES = 16;
     private static final int PREFIX = 2 + 1 + 8;
+    private static final int MOST_KEYS = 256;
 
     private final HeartbeatKeys keys;
-    private final Mac mac;
+    /** Setting a key costs a third of signing a datagram. */
+    private final IdentityHashMap<SecretKey, Mac> macs = new IdentityHashMap<>();
     private final long cluster;
-    private @Nullable SecretKey inUse;
 
     /** The result of decoding a datagram. */
     sealed interface Read {}
@@ -48,12 +49,6 @@ final class Wire {
     Wire(HeartbeatKeys keys, UUID cluster) {
         this.keys = keys;
         this.cluster = cluster.getMostSignificantBits();
-        try {
-            mac = Mac.getInstance("HmacSHA256");
-
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK lacks HmacSHA256", e);
-        }
     }
 
     /** Writes the frame to the buffer and makes it ready to be sent. The buffer is backed by an array. */
@@ -84,19 +79,18 @@ final class Wire {
         var actual = Arrays.copyOfRange(from.array(), signed, length);
         from.limit(signed);
         try {
-            var sender = getName(from.duplicate().position(PREFIX + 1));
+            int link = from.get();
+            var sender = getName(from);
             return keys.verifies(sender,
                     key -> MessageDigest.isEqual(code(key, from.array(), signed), actual))
-                            ? new Authentic(frame(from))
+                            ? new Authentic(frame(link, sender, from))
                             : new WrongKey();
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return new Foreign();
         }
     }
 
-    private static Frame frame(ByteBuffer from) {
-        int link = from.get();
-        var sender = getName(from);
+    private static Frame frame(int link, NodeName sender, ByteBuffer from) {
         var receiver = getName(from);
         long life = from.getLong();
         long toLife = from.getLong();
@@ -105,18 +99,23 @@ final class Wire {
         return new Frame(link, sender, receiver, life, toLife, sequence, wallMillis, Contents.read(from));
     }
 
-    @SuppressWarnings("ReferenceEquality") // equals copies both keys, and costs more than it saves
     private byte[] code(SecretKey key, byte[] bytes, int length) {
-        try {
-            if (key != inUse) {
-                mac.init(key);
-                inUse = key;
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HmacSHA256 takes any key", e);
+        if (macs.size() > MOST_KEYS) {
+            macs.clear();
         }
+        var mac = macs.computeIfAbsent(key, Wire::mac);
         mac.update(bytes, 0, length);
         return Arrays.copyOf(mac.doFinal(), MAC_BYTES);
+    }
+
+    private static Mac mac(SecretKey key) {
+        try {
+            var mac = Mac.getInstance("HmacSHA256");
+            mac.init(key);
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JDK lacks HmacSHA256", e);
+        }
     }
 
     static void putName(ByteBuffer to, NodeName name) {

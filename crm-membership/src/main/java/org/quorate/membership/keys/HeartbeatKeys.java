@@ -54,7 +54,9 @@ public interface HeartbeatKeys {
                 for (var rules : keys.accepted()) {
                     for (var each : rules.heartbeats().with(from)) {
                         if (anyFits(each.receiving(), fits)) {
-                            heard.merge(from, each.generation(), Math::max);
+                            if (each.generation() > heard.getOrDefault(from, 0)) {
+                                heard.put(from, each.generation());
+                            }
                             return true;
                         }
                     }

@@ -30,25 +30,37 @@ final class Quiescence {
 
     private final Map<NodeName, Term> told = new ConcurrentHashMap<>();
     private final Map<NodeName, Term> heard = new ConcurrentHashMap<>();
+    private volatile Term latest = Term.NONE;
 
     /** As the leader. Returns whether the follower has just agreed, and so needs no heartbeat of Raft's. */
     boolean offer(NodeName follower, long term, long now) {
-        told.put(follower, new Term(term, now + OFFER_LASTS.toNanos()));
+        tell(follower, new Term(term, now + OFFER_LASTS.toNanos()));
         return heard.getOrDefault(follower, Term.NONE).at(now) == term;
     }
 
     void withdraw(NodeName follower) {
         told.remove(follower);
+        latest = Term.NONE;
+    }
+
+    private void tell(NodeName node, Term term) {
+        told.put(node, term);
+        latest = term;
     }
 
     /** As a follower that has just restarted its election timer. */
     void agree(NodeName leader, long term, long now) {
-        told.put(leader, new Term(term, now + ANSWER_LASTS.toNanos()));
+        tell(leader, new Term(term, now + ANSWER_LASTS.toNanos()));
     }
 
     /** As the leader. */
     void agreed(NodeName follower, long term, long now) {
         heard.put(follower, new Term(term, now + ANSWER_LASTS.toNanos()));
+    }
+
+    /** Whether the log was idle a moment ago. */
+    boolean isQuiet(long now) {
+        return latest.at(now) != LogControl.NOT_QUIET;
     }
 
     /** What a heartbeat to that node says now. */

@@ -188,7 +188,7 @@ public final class RatisAgreedLog implements LogControl {
     @Override
     public LogEnd logEnd() {
         try {
-            return end.read();
+            return connections.quiescence().isQuiet(System.nanoTime()) ? end.readIfFlushed() : end.read();
         } catch (IllegalStateException e) {
             machine.reportClosed(division.getInfo().getCurrentRole());
             return LogEnd.EMPTY;

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +44,7 @@ import org.quorate.membership.keys.HeartbeatKeys;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.LogEnd;
 import org.quorate.membership.lease.Message;
+import org.quorate.membership.libc.BoottimeClock;
 
 /** Runs a real heartbeat thread against a {@link FakeHeartbeatPeer}. */
 class HeartbeatsTest {

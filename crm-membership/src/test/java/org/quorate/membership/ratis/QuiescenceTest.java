@@ -36,7 +36,10 @@ class QuiescenceTest {
         assertThat(quiescence.termFor(ONE, end - 1)).isEqualTo(TERM);
         assertThat(quiescence.termFor(ONE, end)).isEqualTo(NOT_QUIET);
         assertThat(quiescence.termFor(OTHER, NOW)).isEqualTo(NOT_QUIET);
+        assertThat(quiescence.isQuiet(NOW)).isTrue();
+        assertThat(quiescence.isQuiet(end)).isFalse();
         quiescence.withdraw(ONE);
+        assertThat(quiescence.isQuiet(NOW)).isFalse();
         assertThat(quiescence.termFor(ONE, NOW)).isEqualTo(NOT_QUIET);
     }
 

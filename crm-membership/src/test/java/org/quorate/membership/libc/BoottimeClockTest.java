@@ -1,4 +1,4 @@
-package org.quorate.membership.heartbeat;
+package org.quorate.membership.libc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
