@@ -54,7 +54,7 @@ final class AgentProcess {
 
     /** Starts the process. The file {@code record} identifies it while it runs. */
     static AgentProcess start(Spawn spawn, Path record, ExecutorSettings settings, AgentOutput out,
-            AgentOutput error) {
+            AgentOutput error) throws IOException {
         var launch = new SessionLeader.Launch(spawn.command(), spawn.environment(), settings.openFiles(),
                 settings.work(), record, out.file(), error.file());
         return new AgentProcess(SessionLeader.start(launch, spawn.input()), record, List.of(out, error));

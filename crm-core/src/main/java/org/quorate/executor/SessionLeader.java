@@ -44,9 +44,14 @@ final class SessionLeader {
     }
 
     /** The input is written to its stdin, which is then closed. Empty input means /dev/null. */
-    static SessionLeader start(Launch launch, String input) {
+    static SessionLeader start(Launch launch, String input) throws IOException {
         var leader = new SessionLeader(launch, input);
-        PARENTS.execute(leader.exit);
+        try {
+            PARENTS.execute(leader.exit);
+        } catch (OutOfMemoryError e) {
+            // That is how Java says that the limit of processes and threads is reached.
+            throw new IOException(e.getMessage(), e);
+        }
         return leader;
     }
 

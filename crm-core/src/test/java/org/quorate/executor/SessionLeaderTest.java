@@ -12,11 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -86,7 +86,10 @@ class SessionLeaderTest {
 
     @Test
     void manyStartAtOnceWhileTheHeapIsCollected() throws IOException, InterruptedException {
-        var children = IntStream.range(0, 40).mapToObj(status -> shell("exit " + status, Map.of())).toList();
+        var children = new ArrayList<SessionLeader>();
+        for (int status = 0; status < 40; status++) {
+            children.add(shell("exit " + status, Map.of()));
+        }
         System.gc();
         for (int status = 0; status < children.size(); status++) {
             assertThat(children.get(status).await(LIMIT)).hasValue(status);
@@ -149,11 +152,11 @@ class SessionLeaderTest {
         return folder.resolve(name + launches);
     }
 
-    private SessionLeader shell(String script, Map<String, String> environment) {
+    private SessionLeader shell(String script, Map<String, String> environment) throws IOException {
         return start(List.of("/bin/sh", "-c", script), environment);
     }
 
-    private SessionLeader start(List<String> command, Map<String, String> environment) {
+    private SessionLeader start(List<String> command, Map<String, String> environment) throws IOException {
         launches++;
         return SessionLeader
                 .start(new SessionLeader.Launch(command, environment, "123", folder, file("record"),
