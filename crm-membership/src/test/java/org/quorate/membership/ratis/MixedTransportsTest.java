@@ -43,6 +43,7 @@ import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
+import org.quorate.membership.setup.VoterMarker;
 
 /** Two voters, so that each commit needs both. Earlier releases use Ratis' own transport, on grpc-java. */
 class MixedTransportsTest {
@@ -176,8 +177,8 @@ class MixedTransportsTest {
     }
 
     private RaftPeer peer(NodeName node) {
-        return RaftPeer.newBuilder().setId(node.value()).setAddress(String.valueOf(addresses.get(node)))
-                .build();
+        return RaftPeer.newBuilder().setId(VoterMarker.peerId(group.getUuid(), node, 1))
+                .setAddress(String.valueOf(addresses.get(node))).build();
     }
 
     private RaftServer start(NodeName node, Path data) throws IOException {
