@@ -101,6 +101,8 @@ class DatabaseIT {
         lost.kill9();
 
         awaitOther(lost, off);
+        test.mend();
+        assertThat(test.active("database")).isNotEqualTo(lost);
     }
 
     @Test
