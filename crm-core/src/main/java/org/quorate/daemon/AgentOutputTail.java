@@ -54,6 +54,9 @@ final class AgentOutputTail {
             case AgentOutcome.TimedOut(_, _, var said) -> said;
             case AgentOutcome.NotInstalled _,AgentOutcome.CouldNotRun _ -> "";
         };
+        if (output.isEmpty()) {
+            return List.of();
+        }
         var lines = mask.apply(output).lines().filter(line -> !line.isBlank())
                 .toList();
         return lines.subList(Math.max(0, lines.size() - MOST_LINES), lines.size()).stream()

@@ -1,7 +1,7 @@
 package org.quorate.executor;
 
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.AgentName;
 
@@ -23,10 +23,14 @@ final class AgentEnvironment {
     private final ExecutorSettings settings;
 
     private final ResourceCgroups cgroups;
+    private final Map<String, String> common;
 
     AgentEnvironment(ExecutorSettings settings, ResourceCgroups cgroups) {
         this.settings = settings;
         this.cgroups = cgroups;
+        var helpers = settings.folders().helpers().toString();
+        common = Map.of("LC_ALL", "C", "PATH", helpers + ":" + SYSTEM_PATH, "HA_SBIN_DIR", helpers, NODE_MARK,
+                settings.nodeToken(), "QUORATE_RUN", settings.folders().run().toString());
     }
 
     Map<String, String> of(AgentCall call) {
@@ -46,13 +50,7 @@ final class AgentEnvironment {
 
     /** The environment for runs without a resource, such as meta-data calls and fence agents. */
     Map<String, String> common() {
-        var environment = new TreeMap<String, String>();
-        environment.put("LC_ALL", "C");
-        environment.put("PATH", settings.folders().helpers() + ":" + SYSTEM_PATH);
-        environment.put("HA_SBIN_DIR", settings.folders().helpers().toString());
-        environment.put(NODE_MARK, settings.nodeToken());
-        environment.put("QUORATE_RUN", settings.folders().run().toString());
-        return environment;
+        return new HashMap<>(common);
     }
 
     void ocf(Map<String, String> environment, String instance, AgentName agent) {

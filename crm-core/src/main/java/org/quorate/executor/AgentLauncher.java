@@ -1,7 +1,6 @@
 package org.quorate.executor;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,11 +87,11 @@ final class AgentLauncher {
 
     private AgentOutcome run(AgentCall call, AgentRun run, List<String> arguments, IntConsumer told) {
         var file = files.path(call.agent()).orElseThrow();
-        if (!Files.isRegularFile(file)) {
+        if (!file.toFile().isFile()) {
             return new AgentOutcome.NotInstalled(
                     "there is no " + call.agent() + " on this node (" + file + ")");
         }
-        if (!Files.isExecutable(file)) {
+        if (!file.toFile().canExecute()) {
             return new AgentOutcome.Exited(ExitCode.PERMISSION, file + " is not executable", "");
         }
         var command = new ArrayList<>(List.of(file.toString()));
@@ -158,6 +157,26 @@ final class AgentLauncher {
         if (run.isCancelled()) {
             return new Ended.NotStarted("cancelled");
         }
+        try {
+            return AgentThreads.call(() -> launchHere(spawn, timeout, run, kept));
+        } catch (IOException e) {
+            return notStarted(e);
+        } catch (InterruptedException e) {
+            return interrupted(run);
+        }
+    }
+
+    private static Ended notStarted(IOException why) {
+        return new Ended.NotStarted("cannot start a process: " + why.getMessage());
+    }
+
+    private static Ended interrupted(AgentRun run) {
+        run.cancel();
+        Thread.currentThread().interrupt();
+        return new Ended.NotStarted("the executor was shut down");
+    }
+
+    private Ended launchHere(AgentProcess.Spawn spawn, Duration timeout, AgentRun run, int kept) {
         var out = output.open("out", kept);
         var error = output.open("err", kept);
         try {
@@ -169,11 +188,9 @@ final class AgentLauncher {
         } catch (Unsealing.SealedElsewhere e) {
             return new Ended.NotStarted(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return new Ended.NotStarted("cannot start a process: " + e.getMessage());
+            return notStarted(e);
         } catch (InterruptedException e) {
-            run.cancel();
-            Thread.currentThread().interrupt();
-            return new Ended.NotStarted("the executor was shut down");
+            return interrupted(run);
         } finally {
             output.close(out);
             output.close(error);

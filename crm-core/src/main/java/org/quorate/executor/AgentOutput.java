@@ -76,7 +76,8 @@ final class AgentOutput {
 
     static void delete(Path file) {
         try {
-            Files.deleteIfExists(file);
+            // The first is quicker, and the second says what is wrong.
+            var _ = file.toFile().delete() || Files.deleteIfExists(file);
         } catch (IOException e) {
             LOG.warn("cannot delete file={}: {}", file, e.getMessage());
         }

@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -27,7 +28,7 @@ final class AgentProcess {
 
         Spawn {
             command = List.copyOf(command);
-            environment = Map.copyOf(environment);
+            environment = Collections.unmodifiableMap(environment);
         }
     }
 
@@ -67,7 +68,7 @@ final class AgentProcess {
      */
     End await(Duration timeout) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        try {
+        try (process) {
             while (true) {
                 long left = deadline - System.nanoTime();
                 var status = process.await(Duration.ofNanos(Math.clamp(left, 0, POLL.toNanos())));

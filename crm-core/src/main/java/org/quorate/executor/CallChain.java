@@ -1,37 +1,41 @@
 package org.quorate.executor;
 
-import java.lang.foreign.Arena;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.quorate.membership.libc.LibcFunction;
+import org.quorate.membership.libc.NativeBytes;
 
 /**
  * Calls of libc that a new process makes before it executes a program. No Java code can run there. So each
  * call is a context of makecontext(3), whose successor is the next call. Results are ignored.
  *
- * <p>As with posix_spawn(3), the child shares this process's memory and the thread's errno, and the thread
- * sleeps meanwhile. So the calls must take no lock and allocate nothing.
+ * <p>The child shares this process's memory, and the errno of the thread that starts it. So the calls must
+ * take no lock and allocate nothing, and that thread should do nothing but wait.
  */
 final class CallChain {
 
     /** The size of ucontext_t, rounded up. These architectures pass addresses through makecontext. */
     private static final int CONTEXT_BYTES = Map.of("amd64", 1024, "aarch64", 4608)
             .getOrDefault(System.getProperty("os.arch"), 0);
+    /** Without closefrom, of glibc 2.34, a service would inherit the daemon's sockets. */
+    static final boolean IS_POSSIBLE = CONTEXT_BYTES > 0 && LibcFunction.exists("makecontext")
+            && LibcFunction.exists("closefrom") && ProcessExits.isPossible();
+    private static final byte[] BLANK_CONTEXT = new byte[CONTEXT_BYTES];
     /** The offsets of uc_link, uc_stack.ss_sp and uc_stack.ss_size. */
     private static final int LINK = 8;
     private static final int STACK = 16;
     private static final int STACK_SIZE = 32;
-    private static final int ALIGNMENT = 16;
+    private static final int SIG_SETMASK = 2;
+    private static final int SIGNAL_SET_BYTES = 128;
     /** Enough for a signal's frame, too. */
     private static final int STACK_BYTES = 24 * 1024;
     /** The calls share a stack. Each begins higher, so that none overwrites a later one's return address. */
     private static final int STACK_STEP = 64;
     private static final int ARGUMENTS = 3;
-    private static final int VM_VFORK_PARENT_SETTID_SIGCHLD = 0x100 | 0x4000 | 0x100000 | 17;
+    private static final int VM_PIDFD_SIGCHLD = 0x100 | 0x1000 | 17;
 
     private record Call(LibcFunction function, long first, long second, long third) {}
 
@@ -45,10 +49,8 @@ final class CallChain {
         static final LibcFunction SET_CONTEXT = LibcFunction.named("setcontext");
         static final LibcFunction CLONE = LibcFunction.named("clone");
         static final LibcFunction EXIT = LibcFunction.named("_exit");
-    }
-
-    static boolean isPossible() {
-        return CONTEXT_BYTES > 0 && LibcFunction.exists("makecontext");
+        static final LibcFunction COPY = LibcFunction.named("memcpy");
+        static final LibcFunction MASK = LibcFunction.named("pthread_sigmask");
     }
 
     /** Adds a call with up to three arguments. */
@@ -58,32 +60,43 @@ final class CallChain {
     }
 
     /**
-     * Starts the child, with this thread's signal mask. Blocks until it has executed a program or has ended.
-     * After the last call it exits with status 1.
+     * Starts the child, with no signal blocked, and returns its pid. After the last call it exits.
      *
-     * @param pid the address of an int, which gets the child's pid before its first call
-     * @return that pid, or -1 with errno set
+     * @param pidfd the address of an int, which gets a descriptor of the child
+     * @param lastError the address of an int, which gets errno after the last call
+     * @param memory must stay open until the child has ended
      */
-    int run(long pid, Arena arena) {
+    int start(long pidfd, long lastError, NativeScratch memory) throws IOException {
+        add(Libc.COPY, lastError, Posix.errnoAddress(), Integer.BYTES);
         add(Libc.EXIT, 1);
-        var contexts = arena.allocate((long) calls.size() * CONTEXT_BYTES, ALIGNMENT);
-        long stack = arena.allocate(STACK_BYTES + (long) calls.size() * STACK_STEP, ALIGNMENT).address();
+        var contexts = memory.take(calls.size() * CONTEXT_BYTES);
+        long stack = memory.take(STACK_BYTES + calls.size() * STACK_STEP).address();
+        var masks = memory.take(2 * SIGNAL_SET_BYTES);
+        masks.buffer().put(new byte[SIGNAL_SET_BYTES]);
+        var _ = Libc.MASK.call(SIG_SETMASK, masks.address(), masks.address() + SIGNAL_SET_BYTES);
         for (int place = 0; place < calls.size(); place++) {
-            make(contexts.asSlice((long) place * CONTEXT_BYTES, CONTEXT_BYTES), calls.get(place), stack,
-                    STACK_BYTES + (place + 1L) * STACK_STEP);
+            make(contexts, place, stack);
         }
-        return Libc.CLONE.call(Libc.SET_CONTEXT.address(), stack + STACK_BYTES,
-                VM_VFORK_PARENT_SETTID_SIGCHLD, contexts.address(), pid);
+        var _ = Libc.MASK.call(SIG_SETMASK, masks.address() + SIGNAL_SET_BYTES, 0);
+        int pid = Libc.CLONE.call(Libc.SET_CONTEXT.address(), stack + STACK_BYTES, VM_PIDFD_SIGCHLD,
+                contexts.address(), pidfd);
+        if (pid < 0) {
+            throw Posix.failure("clone");
+        }
+        return pid;
     }
 
-    private static void make(MemorySegment context, Call call, long stack, long stackBytes) {
-        if (Libc.GET_CONTEXT.call(context.address()) != 0) {
+    private void make(NativeBytes contexts, int place, long stack) {
+        int at = place * CONTEXT_BYTES;
+        long context = contexts.address() + at;
+        contexts.buffer().put(at, BLANK_CONTEXT);
+        if (Libc.GET_CONTEXT.call(context) != 0) {
             throw new IllegalStateException("this libc has no contexts");
         }
-        context.set(ValueLayout.JAVA_LONG, LINK, context.address() + CONTEXT_BYTES);
-        context.set(ValueLayout.JAVA_LONG, STACK, stack);
-        context.set(ValueLayout.JAVA_LONG, STACK_SIZE, stackBytes);
-        var _ = Libc.MAKE_CONTEXT.call(context.address(), call.function().address(), ARGUMENTS, call.first(),
+        contexts.buffer().putLong(at + LINK, context + CONTEXT_BYTES).putLong(at + STACK, stack)
+                .putLong(at + STACK_SIZE, STACK_BYTES + (place + 1L) * STACK_STEP);
+        var call = calls.get(place);
+        var _ = Libc.MAKE_CONTEXT.call(context, call.function().address(), ARGUMENTS, call.first(),
                 call.second(), call.third());
     }
 }

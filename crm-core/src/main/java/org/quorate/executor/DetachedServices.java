@@ -46,6 +46,7 @@ final class DetachedServices {
     /** Call before an action that may start a service. */
     void begins(AgentCall call) throws IOException {
         long now = Posix.bootTime().toMillis() / MS_PER_TICK;
+        // Even an empty note tells the guardian to kill the resource instead of pausing it.
         GuardianNotes.write(begun.resolve(call.resource()),
                 PidFiles.of(call, agentState).stream().map(file -> now + " " + file).toList());
     }
@@ -111,8 +112,11 @@ final class DetachedServices {
     }
 
     private static Stream<Long> read(Path note) {
+        if (!note.toFile().exists()) {
+            return Stream.of();
+        }
         try {
-            return Files.readAllLines(note).stream().map(line -> line.split(" ", 2))
+            return Posix.read(note).lines().map(line -> line.split(" ", 2))
                     .flatMap(words -> ProcessTable.stat(Long.parseLong(words[0]))
                             .filter(stat -> stat.startTicks() == Long.parseLong(words[1])).stream())
                     .map(Stat::pid);

@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,9 +18,9 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.model.AgentName;
 import org.quorate.executor.AgentLauncher.Ended;
 import org.quorate.executor.AgentProcess.End;
+import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
 
 /** The agents found in this node's folders. Metadata is asked for again when the agent's file has changed. */
@@ -44,7 +45,7 @@ final class InstalledAgents implements AgentCatalog {
             .map(action -> new AgentMetadata.Action(action, Duration.ofSeconds(100), Duration.ZERO, 0, ""))
             .toList();
 
-    private record Known(FileTime changed, AgentMetadata metadata) {}
+    private record Known(Path file, FileTime changed, AgentMetadata metadata) {}
 
     private final AgentLauncher launcher;
     private final Map<AgentName, Known> known = new ConcurrentHashMap<>();
@@ -84,12 +85,19 @@ final class InstalledAgents implements AgentCatalog {
             }
             var answer = ask(name, file);
             if (answer instanceof Lookup.Found(var metadata)) {
-                known.put(name, new Known(changed, metadata));
+                known.put(name, new Known(file, changed, metadata));
             }
             return answer;
         } catch (IOException e) {
             return new Lookup.Unreadable(name + ": cannot read " + file + ": " + e.getMessage());
         }
+    }
+
+    /** The metadata, if the agent need not run for it. */
+    Optional<AgentMetadata> cached(AgentName name) {
+        return Optional.ofNullable(known.get(name))
+                .filter(before -> before.file().toFile().lastModified() == before.changed().toMillis())
+                .map(Known::metadata);
     }
 
     private String absent(AgentName name) {

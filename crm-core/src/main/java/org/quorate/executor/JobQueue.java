@@ -1,24 +1,25 @@
 package org.quorate.executor;
 
-import org.quorate.agent.AgentCall;
-import org.quorate.agent.Urgency;
-import org.quorate.agent.check.CheckSettings;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.Urgency;
+import org.quorate.agent.check.CheckSettings;
 
 /**
  * The queue of agent jobs. The most urgent job starts first, and among equals the oldest. The jobs of one
  * resource run one at a time and in order. There is a node-wide limit per kind. Monitors and checks have
- * their own limits, so they delay no start if they hang. Each job runs on a virtual thread. Thread-safe.
+ * their own limits, so they delay no start if they hang. Thread-safe.
  */
 final class JobQueue {
 
@@ -40,7 +41,17 @@ final class JobQueue {
         }
     }
 
-    private record Waiting(Kind kind, String resource, Urgency urgency, long number, Runnable job) {}
+    private record Waiting(Kind kind, String resource, Urgency urgency, long number, Runnable job)
+            implements
+                Comparable<Waiting> {
+
+        @Override
+        public int compareTo(Waiting other) {
+            return urgency == other.urgency
+                    ? Long.compare(number, other.number)
+                    : urgency.compareTo(other.urgency);
+        }
+    }
 
     private final AtomicInteger queued = new AtomicInteger();
     /** Guards the fields below. */
@@ -104,15 +115,19 @@ final class JobQueue {
     }
 
     private NavigableSet<Waiting> next(Kind kind) {
-        return next.computeIfAbsent(kind,
-                _ -> new TreeSet<>(
-                        Comparator.comparing(Waiting::urgency).thenComparingLong(Waiting::number)));
+        return next.computeIfAbsent(kind, _ -> new TreeSet<>());
     }
 
     private void startWhatMay() {
+        startWhatMay(this::onAnotherThread);
+    }
+
+    private void startWhatMay(Consumer<Waiting> runner) {
         for (var candidates : next.values()) {
             while (!candidates.isEmpty() && hasPlace(candidates.getFirst())) {
-                start(candidates.removeFirst());
+                var first = candidates.removeFirst();
+                begin(first);
+                runner.accept(first);
             }
         }
     }
@@ -125,7 +140,7 @@ final class JobQueue {
                 : limit);
     }
 
-    private void start(Waiting waiting) {
+    private void begin(Waiting waiting) {
         lines.computeIfPresent(waiting.resource(), (_, line) -> {
             line.removeFirst();
             return line.isEmpty() ? null : line;
@@ -133,21 +148,45 @@ final class JobQueue {
         queued.decrementAndGet();
         busy.add(waiting.resource());
         running.merge(waiting.kind(), 1, Integer::sum);
-        Thread.ofVirtual().name("agent-" + waiting.resource()).start(() -> perform(waiting));
     }
 
-    private void perform(Waiting waiting) {
-        try {
-            waiting.job().run();
-        } finally {
-            changes.apply(() -> end(waiting));
+    private void onAnotherThread(Waiting waiting) {
+        if (waiting.kind() == Kind.CHECK) {
+            Thread.ofVirtual().name("check-" + waiting.resource()).start(() -> work(waiting));
+        } else {
+            AgentThreads.start(() -> work(waiting));
         }
     }
 
-    private void end(Waiting waiting) {
-        busy.remove(waiting.resource());
-        running.merge(waiting.kind(), -1, Integer::sum);
-        offer(waiting.resource());
-        startWhatMay();
+    /** Goes on with the job that gets this one's place, so that no other thread need wake. */
+    private void work(Waiting first) {
+        var worker = Thread.currentThread();
+        var mine = new ArrayDeque<>(List.of(first));
+        Consumer<Waiting> preferringThisThread = job -> {
+            if (worker.equals(Thread.currentThread()) && mine.isEmpty() && job.kind() == first.kind()) {
+                mine.add(job);
+            } else {
+                onAnotherThread(job);
+            }
+        };
+        while (!mine.isEmpty()) {
+            var waiting = mine.element();
+            try {
+                waiting.job().run();
+                // After an exception it stays, so that this thread is given no other.
+                mine.remove();
+            } finally {
+                end(waiting, preferringThisThread);
+            }
+        }
+    }
+
+    private void end(Waiting waiting, Consumer<Waiting> runner) {
+        changes.apply(() -> {
+            busy.remove(waiting.resource());
+            running.merge(waiting.kind(), -1, Integer::sum);
+            offer(waiting.resource());
+            startWhatMay(runner);
+        });
     }
 }

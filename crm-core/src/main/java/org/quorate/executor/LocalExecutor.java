@@ -97,7 +97,7 @@ public final class LocalExecutor implements AutoCloseable {
                         ? units.mainProcess(call)
                         : processes.leaders(call.resource()),
                 reports.monitors());
-        runner = new ProcessAgentRunner(new Reloads(operations, catalog), jobs, monitors, traces,
+        runner = new ProcessAgentRunner(new Reloads(operations, catalog, timer), jobs, monitors, traces,
                 reports.operations());
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
         var _ = timer.scheduleWithFixedDelay(throttle::update, THROTTLE_SECONDS, THROTTLE_SECONDS,

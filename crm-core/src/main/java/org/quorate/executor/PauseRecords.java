@@ -18,7 +18,7 @@ record PauseRecords(Path folder) {
     }
 
     boolean has(String resource) {
-        return Files.exists(folder.resolve(resource));
+        return folder.resolve(resource).toFile().exists();
     }
 
     Set<ResourceId> all() throws IOException {

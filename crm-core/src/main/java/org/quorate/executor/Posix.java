@@ -1,7 +1,11 @@
 package org.quorate.executor;
 
-import java.lang.foreign.Arena;
+import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.quorate.membership.libc.BoottimeClock;
@@ -10,16 +14,25 @@ import org.quorate.membership.libc.LibcFunction;
 /** The libc calls that Java lacks. All are thread-safe and non-blocking. */
 final class Posix {
 
-    private static final int SIGKILL = 9;
-    private static final int O_RDONLY = 0;
+    static final int ECHILD = 10;
+    static final int O_RDONLY = 0;
+    static final int O_CLOEXEC = 0x80000;
+    static final int SIGKILL = 9;
+    /** Enough for most paths. */
+    private static final int PATH_BYTES = 256;
+    private static final int PART_BYTES = 512;
     private static final int F_SETLEASE = 1024;
     private static final int F_WRLCK = 1;
 
+    @SuppressWarnings("restricted") // native access is enabled on the command line
+    static final MemorySegment ALL_MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
     private static final BoottimeClock CLOCK = new BoottimeClock();
     private static final LibcFunction KILL = LibcFunction.named("kill");
-    private static final LibcFunction OPEN = LibcFunction.named("open");
+    static final LibcFunction OPEN = LibcFunction.named("open");
     private static final LibcFunction FCNTL = LibcFunction.named("fcntl");
-    private static final LibcFunction CLOSE = LibcFunction.named("close");
+    static final LibcFunction CLOSE = LibcFunction.named("close");
+    private static final LibcFunction ERRNO = LibcFunction.named("__errno_location");
+    private static final LibcFunction ERROR_TEXT = LibcFunction.named("strerror");
 
     private Posix() {}
 
@@ -51,15 +64,42 @@ final class Posix {
      * nobody else has open (fcntl(2), F_SETLEASE). False if that cannot be determined.
      */
     static boolean hasWriter(Path file) {
-        try (var arena = Arena.ofConfined()) {
-            MemorySegment name = arena.allocateFrom(file.toString());
-            int descriptor = OPEN.call(name.address(), O_RDONLY);
+        try (var memory = new NativeScratch(PATH_BYTES)) {
+            int descriptor = OPEN.call(memory.text(file.toString()), O_RDONLY | O_CLOEXEC);
             if (descriptor < 0) {
                 return false;
             }
             boolean refused = FCNTL.call(descriptor, F_SETLEASE, F_WRLCK) != 0;
             close(descriptor);
             return refused;
+        } catch (IOException _) {
+            return false;
         }
+    }
+
+    /** Where this platform thread has its errno. */
+    static long errnoAddress() {
+        return ERRNO.callForLong();
+    }
+
+    /** Says why this platform thread's last call has failed. */
+    static IOException failure(String subject) {
+        return failure(subject, ALL_MEMORY.get(ValueLayout.JAVA_INT, errnoAddress()));
+    }
+
+    static IOException failure(String subject, int errno) {
+        return new IOException(subject + ": " + ALL_MEMORY.getString(ERROR_TEXT.callForLong(errno)));
+    }
+
+    /** Reads a file of the kernel or of the run folder, with far less code than a channel runs. */
+    static String read(Path file) throws IOException {
+        var text = new ByteArrayOutputStream();
+        var part = new byte[PART_BYTES];
+        try (var in = new FileInputStream(file.toFile())) {
+            for (int length = in.read(part); length > 0; length = in.read(part)) {
+                text.write(part, 0, length);
+            }
+        }
+        return text.toString(StandardCharsets.ISO_8859_1);
     }
 }

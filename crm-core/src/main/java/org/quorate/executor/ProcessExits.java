@@ -45,6 +45,13 @@ final class ProcessExits implements AutoCloseable {
         this.ended = ended;
     }
 
+    /** Whether this kernel lets a process be awaited by a descriptor. */
+    static boolean isPossible() {
+        int descriptor = SYSCALL.call(SYS_PIDFD_OPEN, ProcessHandle.current().pid(), 0L);
+        Posix.close(descriptor);
+        return descriptor >= 0;
+    }
+
     /**
      * Empty if the kernel lacks support.
      *

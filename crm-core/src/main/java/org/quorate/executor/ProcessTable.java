@@ -30,7 +30,7 @@ final class ProcessTable {
             if (close < 0 || open < 0) {
                 return Optional.empty();
             }
-            var fields = line.substring(close + 1).strip().split(" ", -1);
+            var fields = line.substring(close + 1).strip().split(" ", 21);
             if (fields.length < 20) {
                 return Optional.empty();
             }
@@ -50,7 +50,7 @@ final class ProcessTable {
 
     static Optional<Stat> stat(long pid) {
         try {
-            return Stat.parse(Files.readString(PROC.resolve(pid + "/stat"), StandardCharsets.ISO_8859_1));
+            return Stat.parse(Posix.read(PROC.resolve(pid + "/stat")));
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.quorate.agent.AgentAction;
@@ -21,21 +24,23 @@ final class Reloads implements Operations {
 
     /** How long a finished start waits for the metadata. */
     private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
+    /** How long after a probe the metadata is fetched for a takeover. The first starts go before that. */
+    private static final Duration AFTER_PROBE = Duration.ofSeconds(2);
 
     private final Operations operations;
-    private final AgentCatalog catalog;
+    private final InstalledAgents catalog;
+    private final ScheduledExecutorService timer;
     private final Map<AgentName, CompletableFuture<Optional<AgentMetadata>>> asked;
+    private final Set<AgentName> planned = ConcurrentHashMap.newKeySet();
 
-    Reloads(Operations operations, AgentCatalog catalog) {
+    Reloads(Operations operations, InstalledAgents catalog, ScheduledExecutorService timer) {
+        this.timer = timer;
         asked = new ConcurrentHashMap<>();
         this.operations = operations;
         this.catalog = catalog;
     }
 
-    /**
-     * Fetches the reloadable parameters while the agent runs. A start waits for them. The preceding probe has
-     * usually fetched them already.
-     */
+    /** Fetches the reloadable parameters while the agent runs. A start waits for them. */
     Supplier<SortedSet<String>> ask(AgentCall call) {
         boolean isStarted = switch (call.action()) {
             case START, MIGRATE_FROM, RELOAD_AGENT -> true;
@@ -45,12 +50,27 @@ final class Reloads implements Operations {
         if (!call.agent().isOcf() || !(isStarted || isProbe)) {
             return Collections::emptySortedSet;
         }
+        if (isProbe) {
+            fetchSoon(call.agent());
+            return Collections::emptySortedSet;
+        }
         var answer = metadata(call.agent());
-        return isProbe
-                ? Collections::emptySortedSet
-                : () -> answer.copy()
-                        .completeOnTimeout(Optional.empty(), METADATA_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                        .join().map(AgentMetadata::reloadable).orElse(Collections.emptySortedSet());
+        return () -> answer.copy()
+                .completeOnTimeout(Optional.empty(), METADATA_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join().map(AgentMetadata::reloadable).orElse(Collections.emptySortedSet());
+    }
+
+    private void fetchSoon(AgentName agent) {
+        if (planned.add(agent)) {
+            try {
+                var _ = timer.schedule(() -> {
+                    planned.remove(agent);
+                    var _ = fetch(agent);
+                }, AFTER_PROBE.toMillis(), TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException _) {
+                // The executor has closed.
+            }
+        }
     }
 
     /** Runs the call. A reload uses the action name that the agent supports. */
@@ -61,8 +81,13 @@ final class Reloads implements Operations {
                 : call, run);
     }
 
-    /** Concurrent requests for one agent share a single meta-data call. */
     private CompletableFuture<Optional<AgentMetadata>> metadata(AgentName agent) {
+        var cached = catalog.cached(agent);
+        return cached.isPresent() ? CompletableFuture.completedFuture(cached) : fetch(agent);
+    }
+
+    /** Concurrent requests for one agent share a single meta-data call. */
+    private CompletableFuture<Optional<AgentMetadata>> fetch(AgentName agent) {
         return asked.computeIfAbsent(agent, _ -> {
             var answer = new CompletableFuture<Optional<AgentMetadata>>();
             Thread.ofVirtual().name("metadata").start(() -> {

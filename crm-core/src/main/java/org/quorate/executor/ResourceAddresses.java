@@ -71,9 +71,12 @@ final class ResourceAddresses {
         address(call).ifPresent(_ -> named.put(call.resource(), call));
         var lines = new ArrayList<String>();
         if (!"kill".equals(call.meta().get("isolation"))) {
-            lines.add(Stream.concat(Stream.of(ONLY), call.parameters().values().stream()
-                    .flatMap(ResourceAddresses::mentioned).map(InetAddress::getHostAddress))
-                    .collect(Collectors.joining(" ")));
+            var only = call.parameters().values().stream().flatMap(ResourceAddresses::mentioned)
+                    .map(InetAddress::getHostAddress).toList();
+            if (only.isEmpty()) {
+                return;
+            }
+            lines.add(ONLY + " " + String.join(" ", only));
         }
         Rtnetlink.addresses().stream().map(Rtnetlink.Told::address)
                 .filter(address -> !isNamed(call.resource(), address))
@@ -89,7 +92,9 @@ final class ResourceAddresses {
 
     /** Call after an action that may have added addresses, whatever its outcome. */
     void began(AgentCall call) throws IOException {
-        end(call.resource());
+        if (earlier.resolve(call.resource()).toFile().exists()) {
+            end(call.resource());
+        }
     }
 
     private void end(String resource) throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,9 +74,11 @@ final class ResourceCgroups {
             return Optional.empty();
         }
         try {
-            // Creating a folder that exists costs an exception.
+            // The last way is the slowest, but says what is wrong.
             var group = folder.resolve(resource);
-            return Optional.of(Files.isDirectory(group) ? group : Files.createDirectories(group));
+            return Optional.of(group.toFile().isDirectory() || group.toFile().mkdir()
+                    ? group
+                    : Files.createDirectories(group));
         } catch (IOException e) {
             LOG.warn("no control group resource={}: {}", resource, e.getMessage());
             return Optional.empty();
@@ -119,9 +122,12 @@ final class ResourceCgroups {
 
     /** Whether a process that entered the resource's group would freeze. */
     boolean isFreezing(String resource) {
-        var file = folder().map(all -> all.resolve(resource).resolve(FREEZE)).filter(Files::exists);
+        if (folder == null) {
+            return false;
+        }
+        var file = folder.resolve(resource + "/" + FREEZE);
         try {
-            return file.isPresent() && Files.readString(file.get()).startsWith("1");
+            return file.toFile().exists() && Posix.read(file).startsWith("1");
         } catch (IOException e) {
             return false;
         }
@@ -216,11 +222,12 @@ final class ResourceCgroups {
     /** The pids in the group and in any subgroups that services created. */
     private static Set<Long> members(Path group) {
         var pids = new HashSet<Long>();
-        try (var within = Files.walk(group)) {
-            for (var folder : within.filter(Files::isDirectory).toList()) {
-                for (var line : Files.readAllLines(folder.resolve("cgroup.procs"))) {
-                    pids.add(Long.parseLong(line));
-                }
+        // A folder has two links, and one more for each folder in it.
+        try (var within = Files.getAttribute(group, "unix:nlink").equals(2)
+                ? Stream.of(group)
+                : Files.walk(group).filter(Files::isDirectory)) {
+            for (var folder : within.toList()) {
+                Posix.read(folder.resolve("cgroup.procs")).lines().map(Long::valueOf).forEach(pids::add);
             }
         } catch (IOException | UncheckedIOException e) {
             LOG.debug("control group={} goes away: {}", group, e.getMessage());

@@ -6,23 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.quorate.membership.libc.LibcFunction;
-import org.quorate.membership.libc.NativeBytes;
 
-/** A child process whose pid, group and session are one number. A thread of its own starts and awaits it. */
-final class SessionLeader {
-
-    private static final ExecutorService PARENTS = Executors
-            .newCachedThreadPool(Thread.ofPlatform().name("agent-parent").daemon().factory());
-    /** That function came with glibc 2.34. Without it a service would inherit the daemon's sockets. */
-    private static final boolean IS_DIRECT = CallChain.isPossible() && LibcFunction.exists("closefrom");
-    private static final int KILLED = 128 + 9;
+/** A child process whose pid, group and session are one number. One platform thread starts and awaits it. */
+interface SessionLeader extends AutoCloseable {
 
     /**
      * What to start. It enters the group that {@link AgentEnvironment#CGROUP} names, if any.
@@ -34,74 +20,33 @@ final class SessionLeader {
     record Launch(List<String> command, Map<String, String> environment, String openFiles, Path folder,
             Path record, Path out, Path error) {}
 
-    /** 0 until the process exists. The kernel writes it. */
-    private final NativeBytes pid = NativeBytes.of(Integer.BYTES);
-    private final FutureTask<Integer> exit;
-    private volatile boolean isKilled;
-
-    private SessionLeader(Launch launch, String input) {
-        exit = new FutureTask<>(() -> run(launch, input));
-    }
-
     /** The input is written to its stdin, which is then closed. Empty input means /dev/null. */
     static SessionLeader start(Launch launch, String input) throws IOException {
-        var leader = new SessionLeader(launch, input);
-        try {
-            PARENTS.execute(leader.exit);
-        } catch (OutOfMemoryError e) {
-            // That is how Java says that the limit of processes and threads is reached.
-            throw new IOException(e.getMessage(), e);
-        }
-        return leader;
+        return CallChain.IS_POSSIBLE && input.isEmpty()
+                ? DirectSpawn.start(launch)
+                : ShellSpawn.start(launch, input);
     }
 
-    private int run(Launch launch, String input) throws IOException, InterruptedException {
-        if (isKilled) {
-            return KILLED;
-        }
-        if (IS_DIRECT && input.isEmpty()) {
-            int started = DirectSpawn.start(launch, pid.address());
-            repeatKill();
-            return DirectSpawn.reap(started);
-        }
-        var process = ShellSpawn.start(launch, input);
-        pid.buffer().putInt(0, (int) process.pid());
-        repeatKill();
-        return process.waitFor();
-    }
+    long pid();
 
-    /** A kill may have come before the pid was known. */
-    private void repeatKill() {
-        if (isKilled) {
-            kill();
-        }
-    }
-
-    long pid() {
-        return pid.buffer().getInt(0);
-    }
+    /** Whether its pid may be another's by now. Thread-safe. */
+    boolean isReaped();
 
     /**
      * The exit status, or 128 plus the signal that ended it, if the process ends in that time.
      *
-     * @throws IOException if it was not started
+     * @throws IOException if its program was not started
      */
-    OptionalInt await(Duration limit) throws IOException, InterruptedException {
-        try {
-            return OptionalInt.of(exit.get(limit.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException e) {
-            return OptionalInt.empty();
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause() instanceof IOException why ? why.getMessage() : e.getMessage(),
-                    e);
+    OptionalInt await(Duration limit) throws IOException, InterruptedException;
+
+    /** Kills it and its group, which it may be just about to found. Thread-safe. */
+    default void kill() {
+        if (!isReaped() && !Posix.killGroup(pid()) && Posix.kill(pid())) {
+            var _ = Posix.killGroup(pid());
         }
     }
 
-    /** Kills its group, or the process alone if it has none yet. */
-    void kill() {
-        isKilled = true;
-        if (!exit.isDone() && !Posix.killGroup(pid())) {
-            var _ = Posix.kill(pid());
-        }
-    }
+    /** Nobody waits for it any more. It is reaped whenever it ends. */
+    @Override
+    void close();
 }

@@ -6,14 +6,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import org.quorate.executor.SessionLeader.Launch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Does what {@link DirectSpawn} does, on any system: through the JVM's helper, setsid and a shell. */
-final class ShellSpawn {
+record ShellSpawn(Process process) implements SessionLeader {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShellSpawn.class);
     private static final String PROLOGUE = "umask 026; read -r stat </proc/self/stat; "
@@ -27,10 +28,8 @@ final class ShellSpawn {
             + "{ my ($name, $value) = split /=/, delete $ENV{$_}, 2; $ENV{$name} = $value } "
             + "exec { $ARGV[0] } @ARGV or exit 127";
 
-    private ShellSpawn() {}
-
     /** A child leads no group, so setsid does not fork. */
-    static Process start(Launch launch, String input) throws IOException {
+    static ShellSpawn start(Launch launch, String input) throws IOException {
         var builder = new ProcessBuilder("setsid", "/bin/sh", "-c", PROLOGUE, launch.record().toString(),
                 launch.openFiles()).directory(launch.folder().toFile())
                 .redirectOutput(created(launch.out())).redirectError(created(launch.error()));
@@ -39,11 +38,36 @@ final class ShellSpawn {
         if (input.isEmpty()) {
             builder.redirectInput(new File("/dev/null"));
         }
-        var process = builder.start();
+        Process process;
+        try {
+            process = builder.start();
+        } catch (OutOfMemoryError e) {
+            throw new IOException("no thread can wait for it: " + e.getMessage(), e);
+        }
         if (!input.isEmpty()) {
             feed(process, input);
         }
-        return process;
+        return new ShellSpawn(process);
+    }
+
+    @Override
+    public long pid() {
+        return process.pid();
+    }
+
+    @Override
+    public boolean isReaped() {
+        return !process.isAlive();
+    }
+
+    @Override
+    public OptionalInt await(Duration limit) throws InterruptedException {
+        return process.waitFor(limit) ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
+    }
+
+    @Override
+    public void close() {
+        // The JDK reaps it.
     }
 
     private static ProcessBuilder.Redirect created(Path output) throws IOException {

@@ -167,8 +167,12 @@ final class Unkillables {
     }
 
     private synchronized void remove(String resource) throws IOException {
+        if (!up.contains(resource)) {
+            return;
+        }
         Files.deleteIfExists(notes.resolve(resource));
-        if (up.remove(resource) && up.isEmpty()) {
+        up.remove(resource);
+        if (up.isEmpty()) {
             reliance.ifPresent(on -> on.watchdog().disarm());
         }
         setDeadline();

@@ -52,6 +52,9 @@ final class Unsealing {
      * stop runs anyway: it rarely needs a password, and trying is better than leaving the resource active.
      */
     Told of(Spawn spawn) throws SealedElsewhere {
+        if (spawn.input().isEmpty() && spawn.environment().values().stream().noneMatch(Secrets::isSealed)) {
+            return new Told(spawn, List.of());
+        }
         boolean isStop = spawn.command().getLast().equals(AgentAction.STOP.word());
         var secrets = new ArrayList<String>();
         var environment = new TreeMap<>(spawn.environment());

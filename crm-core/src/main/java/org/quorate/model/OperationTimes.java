@@ -18,6 +18,7 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
     public static final String DELAY = "start-delay";
     public static final String ORIGIN = "interval-origin";
     private static final Duration LONGEST = Duration.ofDays(1);
+    private static final OperationTimes NONE = new OperationTimes(Duration.ZERO, Optional.empty());
 
     /** Reads the configured attributes of an operation. */
     public static OperationTimes configured(Map<String, String> attributes) {
@@ -26,7 +27,9 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
 
     /** Reads the result of {@link #meta}. */
     public static OperationTimes told(Map<String, String> meta) {
-        return of(meta.getOrDefault(DELAY, "0") + "ms", meta);
+        return meta.containsKey(DELAY) || meta.containsKey(ORIGIN)
+                ? of(meta.getOrDefault(DELAY, "0") + "ms", meta)
+                : NONE;
     }
 
     private static OperationTimes of(String delay, Map<String, String> attributes) {

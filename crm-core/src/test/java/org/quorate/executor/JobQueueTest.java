@@ -3,12 +3,12 @@ package org.quorate.executor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.quorate.agent.Urgency;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.quorate.agent.Urgency;
 import org.quorate.executor.JobQueue.Kind;
 
 class JobQueueTest {
@@ -108,5 +108,37 @@ class JobQueueTest {
 
         await().until(() -> ended.get() == 20);
         assertThat(most).hasValue(1);
+    }
+
+    @Test
+    void aJobThatThrowsLeavesItsPlaceToTheNext() {
+        var order = new CopyOnWriteArrayList<String>();
+        queue.allow(1);
+        submit(1, Urgency.USUAL);
+        queue.submit(Kind.OPERATION, "a", () -> {
+            Thread.currentThread().setUncaughtExceptionHandler((_, thrown) -> order.add(thrown.toString()));
+            throw new IllegalStateException();
+        });
+        note(order, "a-stop", Urgency.USUAL);
+
+        end.countDown();
+
+        await().until(() -> order.size() == 2);
+        assertThat(order).contains("a-stop");
+    }
+
+    @Test
+    void jobsThatFollowEachOtherShareAPlatformThread() {
+        var threads = new CopyOnWriteArrayList<Thread>();
+        queue.allow(1);
+        submit(1, Urgency.USUAL);
+        for (var resource : List.of("a", "b", "c")) {
+            queue.submit(Kind.OPERATION, resource, () -> threads.add(Thread.currentThread()));
+        }
+
+        end.countDown();
+
+        await().until(() -> threads.size() == 3);
+        assertThat(threads).containsOnly(threads.getFirst()).noneMatch(Thread::isVirtual);
     }
 }

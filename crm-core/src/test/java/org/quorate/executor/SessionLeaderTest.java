@@ -121,6 +121,42 @@ class SessionLeaderTest {
                 .hasMessageContainingAll("gone", "No such file");
     }
 
+    @Test
+    void oneThatNobodyAwaitsIsReapedWhenItEnds() throws IOException {
+        var child = shell("exec sleep 60", Map.of());
+        child.close();
+        assertThat(child.isReaped()).isFalse();
+
+        child.kill();
+
+        await().atMost(LIMIT).until(() -> ProcessTable.stat(child.pid()).isEmpty());
+    }
+
+    @Test
+    void manyLongVariablesArriveWhole() throws IOException, InterruptedException {
+        var variables = Map.of("A", "a".repeat(100_000), "B", "b".repeat(30_001), "C", "c".repeat(40_002));
+
+        assertThat(shell("echo \"$A$B$C\"", variables).await(LIMIT)).hasValue(0);
+
+        assertThat(file("out")).hasContent(variables.get("A") + variables.get("B") + variables.get("C"));
+    }
+
+    @Test
+    void itIsFoundInAGroupBelowThatOfItsResource() throws IOException, InterruptedException {
+        var groups = ResourceCgroups.open("test-" + UUID.randomUUID());
+        assumeTrue(groups.folder().isPresent(), "needs a writable cgroup v2");
+        var inner = groups.of("web/inner").orElseThrow();
+        var child = shell("exec sleep 60", Map.of(AgentEnvironment.CGROUP, inner.toString()));
+        try {
+            await().atMost(LIMIT).until(() -> groups.processes("web").equals(Set.of(child.pid())));
+        } finally {
+            child.kill();
+            assertThat(child.await(LIMIT)).hasValue(KILLED);
+            groups.removeIfEmpty("web/inner");
+            groups.removeEmpty();
+        }
+    }
+
     /** A pause can come just as a monitor begins. */
     @Test
     void itStopsInAFrozenGroupAndCanBeKilledThere() throws IOException, InterruptedException {
