@@ -27,7 +27,7 @@ public record AppliedEntry(ClusterState before, Command command, Applied applied
     List<String> family(ResourceId id) {
         var family = new LinkedHashSet<String>();
         family.add(id.value());
-        family.add(id.value().split(":", 2)[0]);
+        family.add(id.resource().value());
         before.configuration().containerOf(id).ifPresent(parent -> family.add(parent.id().value()));
         family.add(before.configuration().topOf(id).value());
         return List.copyOf(family);

@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Printable;
+import org.quorate.state.Frozen;
 
 /**
  * An event in the cluster's history.
@@ -23,7 +25,7 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
 
     public HistoryEvent {
         resources = List.copyOf(resources);
-        facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
+        facts = Frozen.of(facts instanceof SortedMap<Fact, String> sorted ? sorted : new TreeMap<>(facts));
     }
 
     /** The kind of event. */
@@ -94,7 +96,8 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         }
         var more = new TreeMap<>(facts);
         more.put(fact, value);
-        return new HistoryEvent(index, at, kind, node, resources, transition, text, more);
+        return new HistoryEvent(index, at, kind, node, resources, transition, text,
+                Collections.unmodifiableSortedMap(more));
     }
 
     /** The value of a fact; empty if the event lacks it. */

@@ -1,6 +1,6 @@
 package org.quorate.model;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,10 +10,24 @@ import java.util.Optional;
  */
 public final class EnumWords {
 
+    /** Each enum's words, by ordinal. Every log entry and event needs several. */
+    private static final ClassValue<List<String>> WORDS = new ClassValue<>() {
+
+        @Override
+        protected List<String> computeValue(Class<?> kind) {
+            var words = new ArrayList<String>();
+            for (var constant : kind.getEnumConstants()) {
+                words.add(((Enum<?>) constant).name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            }
+            return List.copyOf(words);
+        }
+    };
+
     private EnumWords() {}
 
+    @SuppressWarnings("EnumOrdinal") // the list is made from the constants
     public static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return WORDS.get(constant.getDeclaringClass()).get(constant.ordinal());
     }
 
     /** The capitalized keyword, such as {@code Mandatory}. */
@@ -23,13 +37,12 @@ public final class EnumWords {
     }
 
     public static <E extends Enum<E>> Optional<E> parse(Class<E> kind, String word) {
-        var lower = word.toLowerCase(Locale.ROOT);
-        return Arrays.stream(kind.getEnumConstants()).filter(constant -> word(constant).equals(lower))
-                .findFirst();
+        int ordinal = WORDS.get(kind).indexOf(word.toLowerCase(Locale.ROOT));
+        return ordinal < 0 ? Optional.empty() : Optional.of(kind.getEnumConstants()[ordinal]);
     }
 
     /** The keywords of all constants of an enum, in order. */
     public static <E extends Enum<E>> List<String> all(Class<E> kind) {
-        return Arrays.stream(kind.getEnumConstants()).map(EnumWords::word).toList();
+        return WORDS.get(kind);
     }
 }

@@ -32,7 +32,11 @@ public final class Printable {
     }
 
     private static String shown(String text, String kept) {
-        if (text.chars().noneMatch(each -> isControl((char) each))) {
+        int first = 0;
+        while (first < text.length() && !isControl(text.charAt(first))) {
+            first++;
+        }
+        if (first == text.length()) {
             return text;
         }
         var shown = new StringBuilder(text.length() + 16);

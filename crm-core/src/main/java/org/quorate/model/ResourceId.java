@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
  */
 public record ResourceId(String value) implements Comparable<ResourceId> {
 
-    private static final Pattern VALID = Pattern.compile("[A-Za-z_][A-Za-z0-9_.-]{0,126}");
-    private static final Pattern KNOWN = Pattern.compile(VALID + "(:(0|[1-9][0-9]{0,4}))?");
+    private static final int LONGEST = 127;
+    private static final Pattern INSTANCE_NUMBER = Pattern.compile("0|[1-9][0-9]{0,4}");
 
     public ResourceId {
         if (!isKnown(value)) {
@@ -20,12 +20,24 @@ public record ResourceId(String value) implements Comparable<ResourceId> {
 
     /** Whether this is a valid object id. */
     public static boolean isValid(String value) {
-        return VALID.matcher(value).matches();
+        // Every action and result names one, which is too often for a pattern.
+        for (int i = 0; i < value.length(); i++) {
+            char each = value.charAt(i);
+            boolean mayBegin = (each >= 'a' && each <= 'z') || (each >= 'A' && each <= 'Z') || each == '_';
+            if (!mayBegin && (i == 0 || !((each >= '0' && each <= '9') || each == '.' || each == '-'))) {
+                return false;
+            }
+        }
+        return !value.isEmpty() && value.length() <= LONGEST;
     }
 
     /** Whether this is a valid id for an object or a clone instance. */
     public static boolean isKnown(String value) {
-        return KNOWN.matcher(value).matches();
+        int colon = value.indexOf(':');
+        return colon < 0
+                ? isValid(value)
+                : isValid(value.substring(0, colon))
+                        && INSTANCE_NUMBER.matcher(value.substring(colon + 1)).matches();
     }
 
     public boolean isInstance() {

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.quorate.state.Command;
 import org.quorate.state.Frozen;
 
@@ -23,23 +22,19 @@ public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Ma
     public static final Outbox EMPTY = new Outbox(new TreeMap<>(), Set.of(), Map.of(), Map.of());
 
     public Outbox {
-        open = Frozen.of(open);
-        held = Frozen.of(held);
+        open = Frozen.shared(open);
+        held = Frozen.shared(held);
         retryAt = Collections.unmodifiableMap(new TreeMap<>(retryAt));
         tries = Collections.unmodifiableMap(new TreeMap<>(tries));
     }
 
     Outbox with(NodeEffect.Submit submit) {
-        var changed = new TreeMap<>(open);
-        changed.put(submit.number(), submit);
-        return new Outbox(changed, held, retryAt, tries);
+        return new Outbox(Frozen.shared(open).plus(submit.number(), submit), held, retryAt, tries);
     }
 
     /** Adds a command that is held until {@link #released}. */
     Outbox holding(NodeEffect.Submit submit) {
-        var more = new TreeSet<>(held);
-        more.add(submit.number());
-        return new Outbox(with(submit).open, more, retryAt, tries);
+        return new Outbox(with(submit).open, Frozen.shared(held).plus(submit.number()), retryAt, tries);
     }
 
     Outbox released(long number) {
@@ -47,8 +42,7 @@ public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Ma
     }
 
     Outbox without(long number) {
-        var changed = new TreeMap<>(open);
-        changed.remove(number);
+        var changed = Frozen.shared(open).minus(number);
         var fewer = new TreeMap<>(tries);
         fewer.remove(number);
         return new Outbox(changed, withoutHeld(number), withoutRetry(number), fewer);
@@ -83,9 +77,7 @@ public record Outbox(SortedMap<Long, NodeEffect.Submit> open, Set<Long> held, Ma
     }
 
     private Set<Long> withoutHeld(long number) {
-        var fewer = new TreeSet<>(held);
-        fewer.remove(number);
-        return fewer;
+        return Frozen.shared(held).minus(number);
     }
 
     private Map<Long, Long> withoutRetry(long number) {
