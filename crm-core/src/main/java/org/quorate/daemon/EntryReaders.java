@@ -26,4 +26,9 @@ record EntryReaders(String life, Narrator narrator, InquiryDesk inquiries,
             history.record(entry, encodedBytes);
         }
     }
+
+    @Override
+    public void snapshotBegins() {
+        history.sync();
+    }
 }

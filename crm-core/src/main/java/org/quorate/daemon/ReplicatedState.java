@@ -38,6 +38,9 @@ final class ReplicatedState implements AgreedState {
     interface Story {
 
         void applied(AppliedEntry entry, int encodedBytes);
+
+        /** The log may not replay the entries so far any more. */
+        default void snapshotBegins() {}
     }
 
     /** @param changed told after each entry, by the log's thread; must not block */
@@ -85,6 +88,7 @@ final class ReplicatedState implements AgreedState {
 
     @Override
     public Image snapshot() {
+        story.snapshotBegins();
         var value = current;
         long before = commandBytes.get();
         return taker -> {

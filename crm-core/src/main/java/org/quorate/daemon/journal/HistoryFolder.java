@@ -46,6 +46,12 @@ final class HistoryFolder {
         }
     }
 
+    void sync() throws IOException {
+        for (var journal : journals()) {
+            journal.sync();
+        }
+    }
+
     /** Deletes a history that is ahead of a new entry. It belongs to an earlier cluster in this folder. */
     void clearIfAt(long newIndex) throws IOException {
         if (events.journal().lastNumber() >= newIndex) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -22,6 +21,7 @@ import org.quorate.history.HistoryEvent;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
 import org.quorate.state.Applied;
+import org.quorate.state.Command;
 import org.quorate.state.Work;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +35,12 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
     /** How long a query, and the end of the daemon, wait for the queue to be written. */
     private static final Duration CATCH_UP = Duration.ofSeconds(3);
+    /** How long entries wait. If the daemon dies meanwhile, the next one gets them from the log. */
+    private static final Duration GATHERING = Duration.ofSeconds(2);
+    /** Entries do not wait once they fill this part of the queue. */
+    private static final int GATHERED_PART = 8;
+    /** How long a forecast or a scrape waits for the gathered entries. */
+    private static final Duration GLANCE = Duration.ofMillis(200);
     /** Estimates of the memory that a queued entry holds. */
     private static final int BYTES_PER_ENTRY = 4096;
     private static final int BYTES_PER_RESOURCE = 200;
@@ -43,7 +49,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
     private final HistoryFolder folder;
     private final HistoryLimits limits;
     private final InstantSource clock;
-    private final Executor writer;
+    private final Writer writer;
     private final AtomicLong queuedBytes = new AtomicLong();
     private volatile @Nullable AppliedEntry newest;
     /** Why the last write failed; empty if it did not. */
@@ -55,8 +61,20 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         void run() throws IOException;
     }
 
-    /** @param writer runs one task at a time, in order */
-    HistoryStore(Path path, HistoryLimits limits, InstantSource clock, Executor writer) {
+    /** Runs one task at a time, in order, and may let them wait. */
+    @FunctionalInterface
+    interface Writer extends Executor {
+
+        /** Ends the wait of the tasks so far. */
+        default void hurry() {}
+
+        /** Whether it runs tasks, which takes as long as the disk does. */
+        default boolean isAtWork() {
+            return false;
+        }
+    }
+
+    HistoryStore(Path path, HistoryLimits limits, InstantSource clock, Writer writer) {
         this.limits = limits;
         this.clock = clock;
         this.writer = writer;
@@ -67,8 +85,7 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
 
     /** Opens the store and never fails. The folder is created with the first entry. */
     public static HistoryStore open(Path folder, InstantSource clock) {
-        return new HistoryStore(folder, HistoryLimits.USUAL, clock, Executors
-                .newSingleThreadExecutor(Thread.ofPlatform().name("quorate-history").daemon().factory()));
+        return new HistoryStore(folder, HistoryLimits.USUAL, clock, GatheringWriter.start(GATHERING));
     }
 
     /** Queues an entry, unless it is recorded already. For the log's thread. */
@@ -77,8 +94,14 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
             long resources = entry.applied().weight() == Applied.Weight.RELEVANT
                     ? entry.after().configuration().resources().size()
                     : 0;
+            var now = clock.instant();
             queue((long) BYTES_PER_ENCODED_BYTE * encodedBytes + BYTES_PER_RESOURCE * resources,
-                    () -> folder.record(entry, clock.instant()));
+                    () -> folder.record(entry, now));
+            // A commit may seal a secret that the files still have.
+            if (entry.command() instanceof Command.EditConfiguration
+                    || queuedBytes.get() > limits.queueBytes() / GATHERED_PART) {
+                writer.hurry();
+            }
         }
         newest = entry;
     }
@@ -89,12 +112,29 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
             folder.clearIfAt(entry.index());
             folder.record(entry, clock.instant());
         });
+        if (folder.has(entry)) {
+            writer.hurry();
+        }
         newest = entry;
+    }
+
+    /** Begins to put the entries so far on the disk, because no start will replay them any more. */
+    public void sync() {
+        submit(0, () -> {
+            if (trouble.isEmpty()) {
+                write(folder::sync);
+            }
+        });
+        writer.hurry();
     }
 
     @Override
     public void recordLocal(HistoryEvent event) {
         queue(0, () -> folder.events.recordLocal(event));
+        // No log has it, and the machine may be about to be reset.
+        if (event.kind() != HistoryEvent.Kind.QUORUM_HELD) {
+            writer.hurry();
+        }
     }
 
     private void queue(long bytes, Writing writing) {
@@ -138,25 +178,38 @@ public final class HistoryStore implements ClusterHistory, AutoCloseable {
         if (entry != null && !folder.has(entry)) {
             queue(0, () -> folder.record(entry, clock.instant()));
         }
+        awaitQueue(CATCH_UP);
+        return entry == null ? 0 : entry.index();
+    }
+
+    private void awaitQueue(Duration limit) {
         var done = new CompletableFuture<Boolean>();
         submit(0, () -> done.complete(true));
-        done.completeOnTimeout(false, CATCH_UP.toMillis(), TimeUnit.MILLISECONDS).join();
-        return entry == null ? 0 : entry.index();
+        writer.hurry();
+        done.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+    }
+
+    /** A stalled disk delays only the first caller. */
+    private RecentEvents recent() {
+        if (queuedBytes.get() > 0 && !writer.isAtWork()) {
+            awaitQueue(GLANCE);
+        }
+        return folder.events.recent();
     }
 
     @Override
     public Optional<Duration> lastDuration(Work work) {
-        return folder.events.recent().duration(work);
+        return recent().duration(work);
     }
 
     @Override
     public Optional<Duration> reaction() {
-        return folder.events.recent().reaction();
+        return recent().reaction();
     }
 
     @Override
     public Failovers.Tally failovers() {
-        return folder.events.recent().failovers();
+        return recent().failovers();
     }
 
     @Override

@@ -191,6 +191,15 @@ final class Journal {
         }
     }
 
+    /** Puts the last segment on the disk. */
+    void sync() throws IOException {
+        if (!segments.isEmpty()) {
+            try (var channel = FileChannel.open(segments.getLast().file(), StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+        }
+    }
+
     /** Deletes the oldest segments while the predicate accepts their successor as the first. */
     void dropBefore(Predicate<Segment> mayBeFirst) throws IOException {
         while (segments.size() > 1 && mayBeFirst.test(segments.get(1))) {
