@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,6 +28,7 @@ import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.Owner;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.node.LocalState;
@@ -290,6 +292,7 @@ final class Daemon implements AutoCloseable {
 
         /** The voters whose addresses were last given to membership; guarded by this. */
         private Voters announcedVoters = Voters.NONE;
+        private Set<Owner> watched = Set.of();
 
         private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
                 new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects));
@@ -310,7 +313,11 @@ final class Daemon implements AutoCloseable {
             pair.update();
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
-            membership.watch(MembershipFacts.members(newest));
+            var members = MembershipFacts.members(newest);
+            if (!members.equals(watched)) {
+                watched = members;
+                membership.watch(members);
+            }
             executor.follow(newest.configuration());
             loop.stateChanged();
             dc.stateChanged();

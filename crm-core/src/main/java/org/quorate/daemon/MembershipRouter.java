@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.history.HistoryEvent;
+import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
@@ -65,7 +66,7 @@ final class MembershipRouter {
             }
             case MembershipEvent.DeclaredLost(var mine) -> to.loop().offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.LeadershipChanged(var leadership) -> {
-                LOG.info("leadership {}", leadership);
+                LOG.info("leadership {}", words(leadership));
                 to.dc().follow(leadership);
                 to.control().keys().update();
                 to.voterKeeper().update();
@@ -91,5 +92,16 @@ final class MembershipRouter {
             case MembershipEvent.Notice(var text) -> LOG.warn("{}", text);
             case MembershipEvent.LogFailed(var why) -> to.loop().mustEnd("the log failed: " + why);
         }
+    }
+
+    /** A record's own text would make the heartbeat thread generate classes. */
+    private static String words(Leadership leadership) {
+        return switch (leadership) {
+            case Leadership.Leads(var term) -> "Leads[term=" + term + "]";
+            case Leadership.Follows(var leader, var term) ->
+                "Follows[leader=" + leader + ", term=" + term + "]";
+            case Leadership.Elected() -> "Elected[]";
+            case Leadership.NoLeader() -> "NoLeader[]";
+        };
     }
 }

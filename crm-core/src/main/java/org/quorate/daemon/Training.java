@@ -25,6 +25,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Answer;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.Guardian;
@@ -35,13 +38,8 @@ import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.assembly.PeerSettings;
 import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.membership.setup.ClusterSetup;
-import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
-import org.quorate.model.NvSet;
-import org.quorate.model.Operation;
-import org.quorate.model.Resource;
-import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.state.Activity;
@@ -58,12 +56,23 @@ final class Training {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final List<NodeName> NODES = List.of(new NodeName("t1"), new NodeName("t2"),
             new NodeName("t3"));
-    private static final ResourceId FIRST = new ResourceId("first");
     private static final ResourceId DUMMY = new ResourceId("dummy");
     private static final ResourceId GROUP = new ResourceId("group");
     /** A guardian ends the processes that carry its cluster's name, so two builds must not share one. */
     private static final String CLUSTER = "training-" + ProcessHandle.current().pid();
 
+    /** As the shell sends them. The agent ignores the parameters, but the executor traces what they name. */
+    private static final String EDITS = """
+            [{"edit": "put-resource", "resource": {"primitive": "first", "agent": "ocf:quorate:Dummy",
+               "params": [{"values": {"ip": "192.0.2.1", "pidfile": "/dev/null"}}],
+               "ops": [{"op": "monitor", "attributes": {"interval": "1s", "timeout": "20s"}}]},
+              "layouts": {"/resource/params/0/extras": {"orders": {"values": ["pidfile", "ip"]}}}},
+             {"edit": "put-resource", "resource": {"primitive": "dummy", "agent": "ocf:quorate:Dummy",
+               "ops": [{"op": "monitor", "attributes": {"interval": "1s"}}]}},
+             {"edit": "put-resource", "resource": {"group": "group", "members": ["first", "dummy"]}},
+             {"edit": "set-values", "section": "rscDefaults",
+              "values": {"values": {"resource-stickiness": "100"}}}]
+            """;
     /** The commands that agents call during a recovery. */
     private static final List<String> COMMANDS = List.of(
             "{\"command\":\"crm_master\",\"arguments\":[\"-l\",\"reboot\",\"-v\",\"5\"],"
@@ -181,14 +190,13 @@ final class Training {
     /** Submits commands. Every node does so, which also exercises forwarding to the leader. */
     private static void submit(Daemon daemon, NodeName home)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
+        var edits = new ArrayList<>(
+                ConfigurationJson.edits(JsonAt.root(Json.read(EDITS.getBytes(StandardCharsets.UTF_8)))));
+        edits.add(new ConfigurationEdit.PutConstraint(new Constraint.Location(new ResourceId("home"), GROUP,
+                new Constraint.Preference.OfNode(home, Score.INFINITY))));
         var edit = new Command.EditConfiguration(UUID.randomUUID().toString(), Instant.now(),
                 new Origin("train", "train", "train"), "", -1,
-                List.of(new ConfigurationEdit.PutResource(dummy(FIRST)),
-                        new ConfigurationEdit.PutResource(dummy(DUMMY)),
-                        new ConfigurationEdit.PutResource(
-                                new Resource.Group(GROUP, List.of(FIRST, DUMMY), List.of(), List.of())),
-                        new ConfigurationEdit.PutConstraint(new Constraint.Location(new ResourceId("home"),
-                                GROUP, new Constraint.Preference.OfNode(home, Score.INFINITY)))));
+                edits);
         var answer = daemon.control().submit(edit, LIMIT).toCompletableFuture().get(LIMIT.toMillis(),
                 TimeUnit.MILLISECONDS);
         if (!(answer instanceof Answer.Said)) {
@@ -226,13 +234,6 @@ final class Training {
             child.destroyForcibly();
             var _ = child.onExit().completeOnTimeout(child, LIMIT.toSeconds(), TimeUnit.SECONDS).join();
         }
-    }
-
-    private static Primitive dummy(ResourceId id) {
-        var interval = new TreeMap<String, String>();
-        interval.put("interval", "1s");
-        return new Primitive(id, new AgentName("ocf", "quorate", "Dummy"), List.of(), List.of(),
-                List.of(new Operation("monitor", interval, NvSet.of(new TreeMap<>()))));
     }
 
     private interface Condition {

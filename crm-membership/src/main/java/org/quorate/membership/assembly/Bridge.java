@@ -29,6 +29,7 @@ final class Bridge implements LogListener, LogControl {
 
     private final Timings timings;
     private final BootClock clock;
+    private final long startedAt;
     private final AtomicReference<HeartbeatEvent.@Nullable LogApplied> applied = new AtomicReference<>();
     private final AtomicReference<HeartbeatEvent.@Nullable TokenAgreed> token = new AtomicReference<>();
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
@@ -45,6 +46,7 @@ final class Bridge implements LogListener, LogControl {
         this.epochs = epochs;
         this.timings = timings;
         this.clock = clock;
+        startedAt = clock.nanos();
     }
 
     void connect(ReopeningLog startedLog, Heartbeats startedHeartbeats) {
@@ -166,7 +168,9 @@ final class Bridge implements LogListener, LogControl {
         }
         var now = known.get().leadership();
         long time = clock.nanos();
-        if (now instanceof Leadership.Follows && (!now.equals(warmed) || time >= warmAt)) {
+        // At a start, the handshakes would delay the first resources.
+        if (now instanceof Leadership.Follows && time - startedAt >= WARM_SOONEST.toNanos()
+                && (!now.equals(warmed) || time >= warmAt)) {
             if (!now.equals(warmed)) {
                 warmed = now;
                 changedAt = time;

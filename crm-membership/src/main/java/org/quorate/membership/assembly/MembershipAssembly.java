@@ -100,6 +100,7 @@ public final class MembershipAssembly implements Membership {
                 throw new LogStartFailed(Advice.rival(rival.get()), settings.dataFolder().toString(),
                         Advice.ONE_OF_TWO);
             }
+            log.open().ifPresent(RatisAgreedLog::awaitReplay);
             awaitConfirmation(heartbeats, progress, until);
             if (progress.staleReason().isPresent()) {
                 log.close();

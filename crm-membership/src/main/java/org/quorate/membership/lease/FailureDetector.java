@@ -34,12 +34,6 @@ record FailureDetector(Leadership leadership, long since, SortedMap<Owner, Long>
                         Majority.NONE, candidacy.withLeaderSoughtAt(Majority.NONE));
     }
 
-    /** Records when the log was opened. The leader cannot be known before that. */
-    FailureDetector openedAt(long now) {
-        return new FailureDetector(leadership, now, watchedSince, inquiries, stalls, lastInquiry, gaveUpAt,
-                candidacy);
-    }
-
     FailureDetector watching(SortedSet<Owner> members, long now) {
         var known = new TreeMap<Owner, Long>();
         members.forEach(member -> known.put(member, watchedSince.getOrDefault(member, now)));

@@ -47,12 +47,7 @@ public final class HeartbeatCore {
             case HeartbeatEvent.TokenAgreed(var index) -> step.applied = step.applied.withToken(index);
             case HeartbeatEvent.LeadershipKnown(Leadership leadership) ->
                 step.detector = step.detector.led(leadership, step.now);
-            case HeartbeatEvent.LogGrew(var end) -> {
-                if (step.logEnd.equals(LogEnd.EMPTY)) {
-                    step.detector = step.detector.openedAt(step.now);
-                }
-                step.logEnd = end;
-            }
+            case HeartbeatEvent.LogGrew(var end) -> step.logEnd = end;
             case HeartbeatEvent.Watch(var members) ->
                 step.detector = step.detector.watching(members, step.now);
             case HeartbeatEvent.HandOverAsked(var to) -> ContactPhase.handOver(step, to);

@@ -62,6 +62,15 @@ final class RaftOptions {
         return properties;
     }
 
+    /**
+     * For a log with entries, whose voters the heartbeats can rank. Daemons that start together would
+     * otherwise often stand together, and split the vote.
+     */
+    static void leaveFirstElectionToHeartbeats(RaftProperties properties) {
+        properties.set("raft.server.rpc.first-election.timeout.min", "1500ms");
+        properties.set("raft.server.rpc.first-election.timeout.max", "2000ms");
+    }
+
     /** The number of entries after which a snapshot is taken and older segments are purged. */
     static final int SNAPSHOT_EVERY = 1000;
 }

@@ -86,6 +86,9 @@ public final class RatisAgreedLog implements LogControl {
                         || listener.isEstranged(VoterMarker.nodeOf(peer), VoterMarker.numberOf(peer)),
                 state.keys(), limits);
         var properties = RaftOptions.of(settings, REQUEST_TIMEOUT);
+        if (stored.last() >= 0) {
+            RaftOptions.leaveFirstElectionToHeartbeats(properties);
+        }
         long token = new SecureRandom().nextLong();
         var clientId = ClientId.randomId();
         long marked = AppliedMark.read(settings.dataFolder());
@@ -106,7 +109,7 @@ public final class RatisAgreedLog implements LogControl {
                     .build();
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
             limits.follow(division);
-            LeanStart.startOrClose(server, division, machine::expectClose);
+            LeanStart.startOrClose(server, division, machine);
             if (marker.log() != VoterMarker.Log.FORMATTED) {
                 marker.formatted().write(settings.dataFolder());
             }
@@ -170,6 +173,11 @@ public final class RatisAgreedLog implements LogControl {
         return leader == null || leader.equals(server.getId())
                 ? new Leadership.NoLeader()
                 : new Leadership.Follows(VoterMarker.nodeOf(leader.toString()), term);
+    }
+
+    /** See {@link LeanStart#awaitReplay}. */
+    public void awaitReplay() {
+        LeanStart.awaitReplay(division);
     }
 
     long appliedIndex() {

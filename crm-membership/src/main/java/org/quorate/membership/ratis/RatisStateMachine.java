@@ -213,23 +213,27 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
-        var last = getLastAppliedTermIndex();
-        if (last == null || last.getIndex() < Math.max(0, life.from().logIndex())) {
-            return -1;
+        var last = snapshotPoint();
+        return last == null ? -1 : storage.take(last, state::snapshot);
+    }
+
+    /** Called on the applying thread when the entries have stopped coming. */
+    void rest(long firstInLog) throws IOException {
+        var last = snapshotPoint();
+        if (last != null && getLifeCycleState() == LifeCycle.State.RUNNING && !isCloseExpected) {
+            storage.takeAtRest(last, firstInLog, state::snapshot);
         }
+    }
+
+    private @Nullable TermIndex snapshotPoint() throws IOException {
         peersFile.repairIfDamaged();
-        return storage.take(last, state::snapshot);
+        var last = getLastAppliedTermIndex();
+        return last == null || last.getIndex() < Math.max(0, life.from().logIndex()) ? null : last;
     }
 
     @Override
     public StateMachineStorage getStateMachineStorage() {
         return storage;
-    }
-
-    /** Answers the queries whose only purpose is to open a connection in advance. */
-    @Override
-    public CompletableFuture<Message> queryStale(Message request, long minIndex) {
-        return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     @Override

@@ -1,5 +1,10 @@
 package org.quorate.membership.ratis;
 
+import static org.quorate.membership.ratis.SnapshotFolders.UNFINISHED;
+import static org.quorate.membership.ratis.SnapshotFolders.below;
+import static org.quorate.membership.ratis.SnapshotFolders.clear;
+import static org.quorate.membership.ratis.SnapshotFolders.deleteUnfinished;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -9,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +25,6 @@ import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
@@ -45,7 +48,18 @@ final class Snapshots extends SimpleStateMachineStorage {
     /** How long an abandoned snapshot may take to end. Only a stalled disk needs it. */
     private static final Duration END_LIMIT = Duration.ofSeconds(20);
     private static final long NONE = -1;
-    private static final String UNFINISHED = ".writing";
+    /** A snapshot at rest must spare a start this many entries, and one for each KiB of the last snapshot. */
+    private static final long LEAST_SPARED = 32;
+    private static final long BYTES_PER_SPARED = 1024;
+    /** A start counts Ratis' entries from the newest snapshot, so crashes could put off every purge. */
+    private static final long MOST_UNPURGED = 20_000;
+    private static final SnapshotRetentionPolicy KEEP_TWO = new SnapshotRetentionPolicy() {
+
+        @Override
+        public int getNumSnapshotsRetained() {
+            return 2;
+        }
+    };
 
     private final Object names = new Object();
     /** The folder in which Ratis collects a snapshot from the leader until it is complete. */
@@ -53,6 +67,8 @@ final class Snapshots extends SimpleStateMachineStorage {
     private @Nullable Writing writing;
     private long waitUntil;
     private long notBefore;
+    /** Whether {@link #writing} was begun at rest, so that nobody asks for its result. */
+    private boolean isUnasked;
 
     /** A snapshot in progress. Cancelling its task ends the writer at the next part. */
     private final class Writing {
@@ -89,6 +105,7 @@ final class Snapshots extends SimpleStateMachineStorage {
      * @return the index of the completed snapshot, or -1; Ratis then asks again after each entry
      */
     long take(TermIndex at, Function<TermIndex, Optional<SignedState.Earlier>> state) throws IOException {
+        forgetUnasked();
         if (writing == null) {
             var last = getLatestSnapshot();
             var due = Optional.of(at).filter(_ -> at.getIndex() >= notBefore).flatMap(state)
@@ -98,6 +115,7 @@ final class Snapshots extends SimpleStateMachineStorage {
                 return NONE;
             }
             writing = new Writing(due.get());
+            isUnasked = false;
             boolean isLarge = last != null && last.getFile().getFileSize() > LARGE;
             waitUntil = System.nanoTime() + (isLarge ? 0 : MAX_APPLY_DELAY.toNanos());
             writing.thread.start();
@@ -115,6 +133,33 @@ final class Snapshots extends SimpleStateMachineStorage {
             writing = null;
             notBefore = at.getIndex() + AFTER_FAILURE;
             throw new IOException("no snapshot at " + at + ": " + e.getCause(), e);
+        }
+    }
+
+    /**
+     * Starts a snapshot if that spares the next start enough entries. Nothing waits for it, and nothing is
+     * purged: a node that was away needs the entries for its history.
+     */
+    void takeAtRest(TermIndex at, long firstInLog, Function<TermIndex, Optional<SignedState.Earlier>> state) {
+        forgetUnasked();
+        if (writing != null || at.getIndex() - firstInLog > MOST_UNPURGED) {
+            return;
+        }
+        var last = getLatestSnapshot();
+        long due = LEAST_SPARED
+                + (last == null ? 0 : last.getIndex() + last.getFile().getFileSize() / BYTES_PER_SPARED);
+        Optional.of(at).filter(_ -> at.getIndex() >= due).flatMap(state).filter(one -> one.at().equals(at))
+                .map(Writing::new).ifPresent(begun -> {
+                    begun.thread.start();
+                    writing = begun;
+                    isUnasked = true;
+                });
+    }
+
+    /** If it has failed, the next start only takes longer. */
+    private void forgetUnasked() {
+        if (isUnasked && writing != null && writing.task.isDone()) {
+            writing = null;
         }
     }
 
@@ -194,6 +239,7 @@ final class Snapshots extends SimpleStateMachineStorage {
             }
             DurableFile.force(file.resolveSibling(""));
             updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, digest), at));
+            cleanupOldSnapshots(KEEP_TWO);
             return at.getIndex();
         } finally {
             Files.deleteIfExists(unfinished);
@@ -230,54 +276,6 @@ final class Snapshots extends SimpleStateMachineStorage {
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
         synchronized (names) {
             super.cleanupOldSnapshots(policy);
-        }
-    }
-
-    /**
-     * Recovers from a crash during snapshot installation. Ratis moves the snapshot folder aside before it
-     * moves the received one in. After a crash between the two steps the old folder is restored; the log was
-     * not purged yet.
-     *
-     * @param group the folder of a log
-     */
-    static void finishReplacement(Path group) throws IOException {
-        var folder = group.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME);
-        if (!Files.isDirectory(group)) {
-            return;
-        }
-        try (var asides = Files.newDirectoryStream(group, folder.getFileName() + ".tmp*")) {
-            for (var aside : asides) {
-                if (Files.exists(folder)) {
-                    clear(aside);
-                    Files.delete(aside);
-                } else {
-                    Files.move(aside, folder, StandardCopyOption.ATOMIC_MOVE);
-                }
-            }
-        }
-    }
-
-    private static void deleteUnfinished(Path folder) throws IOException {
-        try (var files = Files.newDirectoryStream(folder, "*" + UNFINISHED)) {
-            for (var file : files) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    /** Empties the folder. Each aborted transfer may leave up to a whole snapshot behind. */
-    private static void clear(Path folder) throws IOException {
-        for (var file : below(folder).reversed()) {
-            Files.delete(file);
-        }
-    }
-
-    private static List<Path> below(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (var files = Files.walk(folder)) {
-            return files.filter(file -> !file.equals(folder)).toList();
         }
     }
 }

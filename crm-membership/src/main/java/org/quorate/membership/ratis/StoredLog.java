@@ -32,7 +32,7 @@ public record StoredLog(VoterMarker marker, long last) {
             return new StoredLog(marker, -1);
         }
         try {
-            Snapshots.finishReplacement(group);
+            SnapshotFolders.finishReplacement(group);
             long last = lastEntry(group, AppliedMark.read(settings.dataFolder()));
             if (!TermFile.isWhole(meta)) {
                 TermFile.repair(meta, LogFiles.in(group).lastTerm());

@@ -47,6 +47,16 @@ class ElectionTest {
     }
 
     @Test
+    void theWaitForALeaderRunsWhileTheLogIsOpened() {
+        y.on(new HeartbeatEvent.LogGrew(LogEnd.EMPTY));
+        assertThat(standsWithin(400, END, Z)).isEmpty();
+
+        y.on(new HeartbeatEvent.LogGrew(END));
+
+        assertThat(standsWithin(400, END, Z)).containsExactly(100L);
+    }
+
+    @Test
     void aLongFailureDetectionDelaysNoElection() {
         y.on(new HeartbeatEvent.StandingsApplied(Scene.timed(6, Timings.from(Duration.ofSeconds(60)))));
 
