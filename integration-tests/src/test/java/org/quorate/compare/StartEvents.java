@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.quorate.cluster.PowerSwitch;
 
 /** How long it takes until a cold cluster serves, and until many new resources run. */
 final class StartEvents {
@@ -17,6 +18,7 @@ final class StartEvents {
     private static final String SERVED = "served at";
     private static final String AGENTS = "the agents alone take";
     private static final String ALL_RUN = "all run at";
+    private static final String PROCESSOR = "processor time";
 
     private StartEvents() {}
 
@@ -28,12 +30,13 @@ final class StartEvents {
             }
             for (var node : scene.lab().nodes()) {
                 node.revive();
+                PowerSwitch.install(node);
             }
             var before = processorTime(scene);
             var began = System.nanoTime();
             scene.cluster().startWhatIsDown();
             scene.milestone(began, SERVED, () -> scene.hasAnswerSince(began));
-            scene.note("processor time", Figure.of(processorTime(scene).minus(before)));
+            scene.note(PROCESSOR, Figure.of(processorTime(scene).minus(before)));
         }).aiming(EventGoal.of("served within 2 s", ours -> ours.figure(SERVED).value() <= 2));
     }
 
@@ -47,12 +50,14 @@ final class StartEvents {
             var began = System.nanoTime();
             NodeScript.runBundled(scene.serving(), "many-agents.sh", Integer.toString(MANY));
             scene.note(AGENTS, since(began));
+            var before = processorTime(scene);
             began = System.nanoTime();
             scene.cluster().load(IntStream.range(0, MANY).mapToObj(number -> "primitive p" + number
                     + " ocf:heartbeat:Dummy params state=" + STATES + "/" + number
                     + " op monitor interval=30min timeout=20s\n").collect(Collectors.joining()));
             scene.cluster().await("all run", LIMIT, () -> running(scene) == MANY);
             scene.note(ALL_RUN, since(began));
+            scene.note(PROCESSOR, Figure.of(processorTime(scene).minus(before)));
             scene.cluster().await("the first monitors have run", LIMIT, () -> isSettled(scene));
         }).aiming(EventGoal.below("sooner", ALL_RUN, 1), EventGoal.of("1.5 times the agents' time",
                 ours -> ours.figure(ALL_RUN).value() <= 1.5 * ours.figure(AGENTS).value()));
