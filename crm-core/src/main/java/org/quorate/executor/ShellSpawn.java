@@ -45,7 +45,7 @@ record ShellSpawn(Process process) implements SessionLeader {
             throw new IOException("no thread can wait for it: " + e.getMessage(), e);
         }
         if (!input.isEmpty()) {
-            feed(process, input);
+            AgentThreads.start(() -> feed(process, input));
         }
         return new ShellSpawn(process);
     }
@@ -96,7 +96,7 @@ record ShellSpawn(Process process) implements SessionLeader {
         }
     }
 
-    /** Input that fits into the pipe does not block. A process that exits without reading is not an error. */
+    /** Blocks while the pipe is full. A process that exits without reading is not an error. */
     private static void feed(Process process, String input) {
         try (var stdin = process.getOutputStream()) {
             stdin.write(input.getBytes(StandardCharsets.UTF_8));

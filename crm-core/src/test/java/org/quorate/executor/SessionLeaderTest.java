@@ -157,6 +157,17 @@ class SessionLeaderTest {
         }
     }
 
+    @Test
+    void inputThatItDoesNotReadKeepsNobodyFromKillingIt() throws IOException, InterruptedException {
+        var launch = new SessionLeader.Launch(List.of("/bin/sleep", "20"), Map.of(), "", folder,
+                file("record"), file("out"), file("error"));
+        var child = SessionLeader.start(launch, input.repeat(1 << 20));
+
+        child.kill();
+
+        assertThat(child.await(LIMIT)).hasValue(KILLED);
+    }
+
     /** A pause can come just as a monitor begins. */
     @Test
     void itStopsInAFrozenGroupAndCanBeKilledThere() throws IOException, InterruptedException {
