@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.quorate.membership.setup.DurableFile;
 
 /**
  * A series of frames in files of mode 0600, within a size limit. The oldest file goes first. Appends are not
@@ -194,9 +195,7 @@ final class Journal {
     /** Puts the last segment on the disk. */
     void sync() throws IOException {
         if (!segments.isEmpty()) {
-            try (var channel = FileChannel.open(segments.getLast().file(), StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
+            DurableFile.force(segments.getLast().file());
         }
     }
 
