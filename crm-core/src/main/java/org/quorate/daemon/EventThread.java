@@ -123,15 +123,20 @@ final class EventThread<E> implements AutoCloseable {
     private void run() {
         urgency = work.priority().get();
         while (!thread.isInterrupted()) {
-            await();
-            var events = batch();
-            if (wake <= clock.nanos()) {
-                wake = NEVER;
-                events.add(work.woken());
-            }
-            if (!events.isEmpty() && !thread.isInterrupted()) {
-                work.events().accept(events);
-            }
+            awaitAndWork();
+        }
+    }
+
+    /** A method of its own, because the JVM would interpret the loop for hours. */
+    private void awaitAndWork() {
+        await();
+        var events = batch();
+        if (wake <= clock.nanos()) {
+            wake = NEVER;
+            events.add(work.woken());
+        }
+        if (!events.isEmpty() && !thread.isInterrupted()) {
+            work.events().accept(events);
         }
     }
 
