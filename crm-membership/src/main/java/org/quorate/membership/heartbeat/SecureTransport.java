@@ -39,7 +39,12 @@ final class SecureTransport {
     private long nextObjectionAt = Long.MIN_VALUE;
 
     /** A verified message. */
-    record Verified(NodeName from, Message message, ReplicaTrailer trailer, long quietTerm) {}
+    record Verified(NodeName from, Message message, ReplicaTrailer trailer, long quietTerm) {
+
+        boolean isRoutine() {
+            return message instanceof Message.Renew || message instanceof Message.Answer;
+        }
+    }
 
     SecureTransport(HeartbeatSettings settings, LinkSockets links, Heartbeats.Ports ports,
             SecureRandom random) {

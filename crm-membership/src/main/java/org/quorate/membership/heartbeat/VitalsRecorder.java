@@ -23,6 +23,8 @@ final class VitalsRecorder {
     /** How much of the lease had elapsed when it was extended. */
     private final RecentWorst leaseUsed;
     private long leaseUntil = NOT_HELD;
+    /** How long the thread has just left its answers unread on purpose. They count from their arrival. */
+    private long dozed;
     private Leadership leader = new Leadership.NoLeader();
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private final AtomicLong leasesEnded = new AtomicLong();
@@ -39,17 +41,18 @@ final class VitalsRecorder {
         urgency = given;
     }
 
-    void woke(long wantedAt, long now) {
+    void woke(long wantedAt, long dozedNanos, long now) {
+        dozed = dozedNanos;
         lateness.add(Math.max(0, now - wantedAt), now);
     }
 
-    void heard(NodeName node, long now) {
+    void heard(NodeName node, long at, long now) {
         var before = heard.get(node);
         var gap = before == null ? new RecentWorst(now) : before.gap();
         if (before != null) {
-            gap.add(now - before.at(), now);
+            gap.add(at - before.at(), now);
         }
-        heard.put(node, new Heard(now, gap));
+        heard.put(node, new Heard(at, gap));
     }
 
     /** @param lease the current L */
@@ -57,7 +60,7 @@ final class VitalsRecorder {
         switch (event) {
             case MembershipEvent.LeaseHeld(_, var until, _) -> {
                 if (leaseUntil != NOT_HELD) {
-                    leaseUsed.add(lease.toNanos() - (leaseUntil - now), now);
+                    leaseUsed.add(lease.toNanos() - (leaseUntil - now) - dozed, now);
                 }
                 leaseUntil = until;
             }

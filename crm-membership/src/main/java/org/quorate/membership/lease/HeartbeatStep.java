@@ -67,7 +67,11 @@ final class HeartbeatStep {
 
     /** Whether a majority of voters has answered a request that was sent within the last L. */
     boolean hasContact() {
-        return contact.majorityAsOf(standings()) > now - timings().lease().toNanos();
+        return hadContact(now);
+    }
+
+    boolean hadContact(long at) {
+        return contact.majorityAsOf(standings()) > at - timings().lease().toNanos();
     }
 
     void tell(MembershipEvent event) {
@@ -87,23 +91,23 @@ final class HeartbeatStep {
 
     void send(NodeName to, Message message) {
         if (to.equals(self)) {
-            receive(self, message);
+            receive(self, message, now);
         } else {
             effects.add(new HeartbeatEffect.Send(to, message));
         }
     }
 
-    void receive(NodeName from, Message message) {
+    void receive(NodeName from, Message message, long arrivedAt) {
         if (!from.equals(self)) {
-            contact = contact.heard(from, now);
+            contact = contact.heard(from, arrivedAt);
         }
         switch (message) {
             case Message.Renew renew -> {
-                answer(from, renew);
+                answer(from, renew, arrivedAt);
                 alignRenew(from);
             }
             case Message.Answer answer -> {
-                LeasePhase.take(this, from, answer);
+                LeasePhase.take(this, from, answer, arrivedAt);
                 StallPhase.compare(this, answer);
             }
             case Message.SilenceAsk ask -> answerSilence(from, ask);
@@ -149,9 +153,10 @@ final class HeartbeatStep {
         return silence >= timings().leaderSilence().toNanos();
     }
 
-    private void answer(NodeName node, Message.Renew renew) {
+    private void answer(NodeName node, Message.Renew renew, long arrivedAt) {
         var hears = book.heardWithin(timings().failureDetection(), now);
-        var answered = book.answer(new Owner(node, renew.incarnation()), renew, applied, hears, now);
+        var asker = new Owner(node, renew.incarnation());
+        var answered = book.hearing(asker, renew, arrivedAt).answer(asker, renew, applied, hears, now);
         book = answered.book();
         send(node, answered.answer());
     }
