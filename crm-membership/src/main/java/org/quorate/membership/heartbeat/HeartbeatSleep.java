@@ -8,22 +8,21 @@ import org.quorate.membership.lease.HeartbeatState;
 /** Chooses how the heartbeat thread sleeps, because waking up is its main cost. For that thread only. */
 final class HeartbeatSleep {
 
-    /** After this many datagrams the thread sleeps a moment, so that a flood cannot take a processor. */
+    /** After this many datagrams in a period it pauses, so that a flood cannot take a processor. */
     private static final int BURST = 16;
     /** How long the node listens after an unusual datagram. More are likely, and their sender waits. */
     private static final long ATTENTION_NANOS = 1_000_000_000;
 
     private final LinkSockets links;
-    /** How long the answers to a Renew are left to gather. */
-    private final long gatherNanos;
-    /** The datagrams that were read since the thread last left some unread. */
+    private final long pauseNanos;
+    /** The datagrams that were read since the last pause or Renew. */
     private int received;
     private long renewalDue;
     private long listensUntil = Long.MIN_VALUE;
 
     HeartbeatSleep(LinkSockets links, Timings atSetUp) {
         this.links = links;
-        gatherNanos = atSetUp.heartbeatPeriod().toNanos() / 50;
+        pauseNanos = atSetUp.heartbeatPeriod().toNanos() / 50;
     }
 
     /** @param isRoutine whether it is a valid Renew or Answer, and the time of its arrival is known */
@@ -36,17 +35,18 @@ final class HeartbeatSleep {
 
     /** Sleeps until there may be work. Returns how long it meant to doze, or 0. */
     long sleep(NodeName self, HeartbeatState state, long wakeAt, long now) {
-        boolean hasRenewed = state.nextRenewAt() != renewalDue;
-        renewalDue = state.nextRenewAt();
+        if (state.nextRenewAt() != renewalDue) {
+            renewalDue = state.nextRenewAt();
+            received = 0;
+        }
         long dozeUntil = now < listensUntil ? Doze.NONE : Doze.until(self, state, wakeAt, now);
         if (dozeUntil > now) {
-            received = 0;
             links.doze(dozeUntil - now);
             return dozeUntil - now;
         }
-        if (hasRenewed || received >= BURST) {
+        if (received >= BURST) {
             received = 0;
-            links.gather(gatherNanos);
+            links.gather(pauseNanos);
         } else {
             links.await(wakeAt - now);
         }

@@ -17,7 +17,7 @@ public final class Doze {
     /** Slower heartbeats cost little, and an unexpected datagram would wait too long. */
     private static final long LONGEST_PERIOD_NANOS = 200_000_000;
     /** The part of a period by which a doze outlasts the expected arrival of a Renew. */
-    private static final int SLACK = 100;
+    private static final int SLACK = 200;
     /** The part of a period by which the node's own Renew may be put off, to fall into step. */
     private static final int SHIFT = 20;
 

@@ -82,8 +82,8 @@ class DozeTest {
     }
 
     @Test
-    void endsAMillisecondAfterTheListenersNextRenewIsDue() {
-        assertThat(until()).isEqualTo(scene.nanos() + (-3 + 100 + 1) * MS);
+    void endsJustAfterTheListenersNextRenewIsDue() {
+        assertThat(until()).isEqualTo(scene.nanos() + (-3 + 100) * MS + MS / 2);
     }
 
     @Test
