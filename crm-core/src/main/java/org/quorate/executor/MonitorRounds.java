@@ -12,8 +12,8 @@ final class MonitorRounds {
 
     /** Rarer monitors cost little, and there can be thousands. */
     private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(2);
-    /** The part of its interval by which a run may come early to join a round. */
-    private static final int EARLY = 5;
+    /** The part of its interval by which a run may come early on its way to a round. */
+    private static final int EARLY = 10;
     /** The part of the interval by which two runs may differ. The slower one runs that much more often. */
     private static final int ALIKE = 25;
 
@@ -29,9 +29,10 @@ final class MonitorRounds {
         }
         long nanos = interval.toNanos();
         var round = rounds.get(interval);
-        if (round != null && now + nanos - round.dueAt() <= nanos / EARLY
+        // A round that is due soon catches up with this monitor in fewer steps.
+        if (round != null && round.dueAt() - now >= nanos / 3
                 && Math.abs(took.toNanos() - round.took().toNanos()) <= nanos / ALIKE) {
-            return Duration.ofNanos(Math.min(nanos, round.dueAt() - now));
+            return Duration.ofNanos(Math.clamp(round.dueAt() - now, nanos - nanos / EARLY, nanos));
         }
         rounds.put(interval, new Round(now + nanos, took));
         return interval;
