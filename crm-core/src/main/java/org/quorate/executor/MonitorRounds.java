@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * Lets similar monitors begin together, which takes less processor time (docs/design/executor.md). A run is
- * only ever brought forward.  Thread-safe.
+ * only ever brought forward. Thread-safe.
  */
 final class MonitorRounds {
 
