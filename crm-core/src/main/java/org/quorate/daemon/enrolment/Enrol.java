@@ -1,6 +1,5 @@
 package org.quorate.daemon.enrolment;
 
-import java.util.function.Predicate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.quorate.codec.CodecException;
@@ -173,7 +173,7 @@ public final class Enrol {
         try (var socket = (SSLSocket) JoinWire.ofCaller(token).getSocketFactory().createSocket()) {
             connect(socket);
             var log = new HostPort(desk.host(), desk.port() - JoinWire.ABOVE_THE_LOG);
-            if (!PortProbe.accepts(log)) {
+            if (!PortProbe.acceptsSoon(log)) {
                 throw new IOException("this machine does not reach the cluster at " + log + " (TCP); open "
                         + "that port");
             }

@@ -8,15 +8,19 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.quorate.membership.HostPort;
 
 /** Tries ports before a machine becomes a voter. A voter that cannot be reached would cost the quorum. */
 public final class PortProbe implements AutoCloseable {
 
     private static final int CONNECT_MS = 3000;
+    private static final Duration REOPENING = Duration.ofSeconds(5);
+    private static final Duration AGAIN = Duration.ofMillis(200);
     private static final int ECHO_MS = 500;
     private static final int ECHO_TRIES = 4;
     private static final byte[] GREETING = "quorate?".getBytes(StandardCharsets.US_ASCII);
@@ -65,6 +69,18 @@ public final class PortProbe implements AutoCloseable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Tries for some seconds, because the survivor of a pair closes its log for a moment to go on alone. */
+    static boolean acceptsSoon(HostPort log) {
+        long end = System.nanoTime() + REOPENING.toNanos();
+        while (!accepts(log)) {
+            if (System.nanoTime() - end >= 0) {
+                return false;
+            }
+            LockSupport.parkNanos(AGAIN.toNanos());
+        }
+        return true;
     }
 
     static boolean echoes(HostPort place) {
