@@ -119,11 +119,13 @@ final class EventScene implements AutoCloseable {
         cluster.crm(others().getFirst(), words);
     }
 
-    /** Keeps a fault up for a time. Its end begins that long after its beginning began. */
+    /**
+     * Keeps a fault up for at least that long. The time counts from when the fault is in place, because the
+     * command that causes it can take tenths of a second on a busy machine.
+     */
     static void during(Duration length, Step begin, Step end) throws IOException {
-        var began = System.nanoTime();
         begin.take();
-        sleep(length.minusNanos(System.nanoTime() - began));
+        sleep(length);
         end.take();
     }
 
