@@ -22,7 +22,10 @@ final class Posix {
     private static final int PATH_BYTES = 256;
     private static final int PART_BYTES = 512;
     private static final int F_SETLEASE = 1024;
-    private static final int F_WRLCK = 1;
+    private static final int F_RDLCK = 0;
+    private static final int F_SETSIG = 10;
+    /** A process ignores it unless it asks for it. */
+    private static final int SIGURG = 23;
 
     @SuppressWarnings("restricted") // native access is enabled on the command line
     static final MemorySegment ALL_MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
@@ -60,8 +63,11 @@ final class Posix {
     }
 
     /**
-     * Whether any process has the file open for writing: the kernel grants a write lease only on a file that
-     * nobody else has open (fcntl(2), F_SETLEASE). False if that cannot be determined.
+     * Whether any process has the file open for writing: the kernel grants a read lease only on a file that
+     * nobody writes (fcntl(2), F_SETLEASE). False if the file cannot be opened.
+     *
+     * <p>If a writer opens the file meanwhile, the kernel signals this process. By default that is SIGIO,
+     * which would end it.
      */
     static boolean hasWriter(Path file) {
         try (var memory = new NativeScratch(PATH_BYTES)) {
@@ -69,7 +75,8 @@ final class Posix {
             if (descriptor < 0) {
                 return false;
             }
-            boolean refused = FCNTL.call(descriptor, F_SETLEASE, F_WRLCK) != 0;
+            boolean refused = FCNTL.call(descriptor, F_SETSIG, SIGURG) != 0
+                    || FCNTL.call(descriptor, F_SETLEASE, F_RDLCK) != 0;
             close(descriptor);
             return refused;
         } catch (IOException _) {

@@ -10,6 +10,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputFolderTest {
 
@@ -34,5 +36,33 @@ class OutputFolderTest {
 
         await().until(() -> !Files.exists(output.file()) && timer.getActiveCount() == 0);
         assertThat(timer.getQueue()).isEmpty();
+    }
+
+    @Test
+    void aReaderDoesNotKeepAFile() throws IOException {
+        var outputs = new OutputFolder(folder);
+        var output = outputs.open("out", AgentOutput.KEPT);
+
+        try (var _ = Files.newInputStream(Files.createFile(output.file()))) {
+            outputs.close(output);
+        }
+
+        assertThat(output.file()).doesNotExist();
+    }
+
+    /** If the kernel sends SIGIO, it ends the JVM of this test with status 157. */
+    @ParameterizedTest
+    @ValueSource(strings = {"<", ">>"})
+    void survivesAProgramThatOpensAFileAgainAndAgain(String mode) throws IOException, InterruptedException {
+        var file = Files.createFile(folder.resolve("1.out"));
+        var eager = new ProcessBuilder("perl", "-e", "open my $f, $ARGV[0], $ARGV[1] or die for 1 .. 10_000",
+                mode, file.toString()).start();
+
+        while (eager.isAlive()) {
+            var _ = Posix.hasWriter(file);
+        }
+
+        assertThat(eager.waitFor()).isZero();
+        assertThat(Posix.hasWriter(file)).isFalse();
     }
 }
