@@ -55,7 +55,7 @@ final class AgentCommandCalls {
                                 new EditCalls.Change(call.caller(), UUID.randomUUID().toString(),
                                         edits, origin, "requested with "
                                                 + invocation.command())) == EditCalls.Effect.TAKEN) {
-                    return reply(done(call.caller(), step));
+                    return reply(done(call, step));
                 }
             }
             return reply(Tools.failed(invocation, CrmExit.OLD,
@@ -66,7 +66,8 @@ final class AgentCommandCalls {
     }
 
     /** Commits the step's change and returns the step. */
-    private ToolStep done(Caller caller, ToolStep step) throws InterruptedException {
+    private ToolStep done(Call call, ToolStep step) throws InterruptedException {
+        var caller = call.caller();
         switch (step) {
             case ToolStep.Says _,ToolStep.Edits _ -> {
                 // nothing is left to commit
@@ -77,17 +78,18 @@ final class AgentCommandCalls {
             case ToolStep.Submits(var change, _) ->
                 submit(caller, change.command(UUID.randomUUID().toString()));
             case ToolStep.Attributes attributes -> submit(caller, attributes(attributes));
-            case ToolStep.Fences fences -> fence(caller, fences);
-            case ToolStep.Settles settles -> settle(caller, settles);
+            case ToolStep.Fences fences -> fence(call, fences);
+            case ToolStep.Settles settles -> settle(call, settles);
         }
         return step;
     }
 
-    private void settle(Caller caller, ToolStep.Settles settles) throws InterruptedException {
+    private void settle(Call call, ToolStep.Settles settles) throws InterruptedException {
         if (settles.change().isPresent()) {
-            submit(caller, settles.change().get().command(UUID.randomUUID().toString()));
+            submit(call.caller(), settles.change().get().command(UUID.randomUUID().toString()));
         }
-        if (!means.waiting().watch().until(() -> ClusterSnapshot.of(control).isSettled(), settles.limit())) {
+        if (!means.waiting().watch().until(call, () -> ClusterSnapshot.of(control).isSettled(),
+                settles.limit())) {
             throw new CallRefusal(Reply.UNSURE, "",
                     "the cluster has not settled within " + settles.limit().toSeconds() + " s; see crm "
                             + "status");
@@ -95,12 +97,12 @@ final class AgentCommandCalls {
     }
 
     /** Marks the node so that the DC fences it. The mark ends with the node's incarnation. */
-    private void fence(Caller caller, ToolStep.Fences fences) throws InterruptedException {
+    private void fence(Call call, ToolStep.Fences fences) throws InterruptedException {
         var target = fences.target();
-        submit(caller, attributes(
+        submit(call.caller(), attributes(
                 new ToolStep.Attributes(target, new TreeMap<>(Map.of("terminate", "true")), Duration.ZERO,
                         fences.then())));
-        if (!means.waiting().watch().until(() -> isFenced(target), fences.limit())) {
+        if (!means.waiting().watch().until(call, () -> isFenced(target), fences.limit())) {
             throw new CallRefusal(Reply.UNSURE, "node " + target, "has not been fenced within "
                     + fences.limit().toSeconds() + " s; crm status says why");
         }

@@ -6,7 +6,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the control API (docs/api.md) on a unix socket. Each connection gets a virtual thread, up to
- * {@link ApiSettings#CONNECTIONS}.
+ * Serves the control API (docs/api.md) on a unix socket. Each connection gets a virtual thread, while
+ * there are {@link Seats}.
  */
 public final class ApiServer implements AutoCloseable {
 
@@ -38,7 +38,9 @@ public final class ApiServer implements AutoCloseable {
     private final ServerSocketChannel listening;
     private final Callers callers;
     private final Routes routes;
-    private final Set<ServerConnection> open = ConcurrentHashMap.newKeySet();
+    /** Agents call as root or as the daemon's user. No other user can take their seats. */
+    private final Seats ofTrusted;
+    private final Seats ofOthers;
     private final Set<ServerConnection> refused = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService idleWatch = Executors
             .newSingleThreadScheduledExecutor(Thread.ofVirtual().name("api-idle").factory());
@@ -48,6 +50,8 @@ public final class ApiServer implements AutoCloseable {
         this.listening = listening;
         this.routes = routes;
         callers = new Callers(settings.group());
+        ofTrusted = new Seats(settings.connections());
+        ofOthers = new Seats(settings.connections());
     }
 
     /**
@@ -94,42 +98,50 @@ public final class ApiServer implements AutoCloseable {
                     + " may not call this API; " + callers.allowed() + " may"));
             return;
         }
-        if (open.size() >= settings.connections() && !dropOldestIdle()) {
+        var seats = caller.isTrusted() ? ofTrusted : ofOthers;
+        if (!seats.admit(connection)) {
             refuse(connection, Reply.problem(Reply.UNAVAILABLE, "",
                     "too many calls are running (" + settings.connections() + "); try again"));
             return;
         }
-        open.add(connection);
         Thread.ofVirtual().name("api").start(() -> {
             try (connection) {
-                connection.serve(new ServerConnection.Handler() {
-
-                    @Override
-                    public Response answer(HttpRequest request) {
-                        return Response.of(routes.answer(caller::caller, request));
-                    }
-
-                    @Override
-                    public boolean takesBodyWith(String token) {
-                        return true;
-                    }
-                });
+                connection.serve(new Seated(channel, connection, seats, caller, routes));
             } finally {
-                open.remove(connection);
+                seats.leave(connection);
             }
         });
     }
 
-    /** Idle clients must not keep others out. */
-    private boolean dropOldestIdle() {
-        long now = System.nanoTime();
-        var oldest = open.stream().filter(ServerConnection::isWaiting)
-                .max(Comparator.comparing(connection -> connection.waited(now)));
-        oldest.ifPresent(connection -> {
-            open.remove(connection);
-            connection.close();
-        });
-        return oldest.isPresent();
+    /** Answers the calls of one admitted connection. */
+    private record Seated(SocketChannel channel, ServerConnection connection, Seats seats, Callers.Peer peer,
+            Routes routes) implements ServerConnection.Handler, Patience {
+
+        @Override
+        public Response answer(HttpRequest request) {
+            var reply = routes.answer(peer::caller, request.with(this));
+            seats.endWait(connection);
+            return Response.of(reply);
+        }
+
+        @Override
+        public boolean takesBodyWith(String token) {
+            return true;
+        }
+
+        @Override
+        public boolean hasHungUp() {
+            return HangUps.onUnixSocket(channel);
+        }
+
+        @Override
+        public boolean takesWaitingPlace() {
+            return seats.beginWait(connection);
+        }
+    }
+
+    private List<ServerConnection> open() {
+        return Stream.concat(ofTrusted.all().stream(), ofOthers.all().stream()).toList();
     }
 
     /**
@@ -157,7 +169,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void closeIdle() {
-        Stream.of(open, refused).flatMap(Set::stream)
+        Stream.concat(open().stream(), refused.stream())
                 .forEach(connection -> connection.closeIfIdle(settings.idle()));
     }
 
@@ -170,9 +182,9 @@ public final class ApiServer implements AutoCloseable {
         }
         refused.forEach(ServerConnection::close);
         long until = System.nanoTime() + CLOSE_GRACE.toNanos();
-        for (var connection : open) {
+        for (var connection : open()) {
             connection.endAfterReply(Duration.ofNanos(Math.max(0, until - System.nanoTime())));
         }
-        open.forEach(ServerConnection::close);
+        open().forEach(ServerConnection::close);
     }
 }

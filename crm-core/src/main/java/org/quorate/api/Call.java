@@ -18,6 +18,46 @@ record Call(Caller caller, HttpRequest request) {
 
     private static final int LONGEST_KEY = 128;
 
+    /** A wait looks this often whether its caller is still there. */
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /** Something to wait for. */
+    @FunctionalInterface
+    interface Awaited {
+
+        boolean comesWithin(Duration limit) throws InterruptedException;
+    }
+
+    /**
+     * Waits on behalf of the caller; false if the limit expires first. Throws {@link CallRefusal} if too many
+     * calls wait, or once the caller has hung up. So a call must have made its changes before.
+     */
+    boolean await(Awaited awaited, Duration limit) throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
+        if (awaited.comesWithin(Duration.ZERO)) {
+            return true;
+        }
+        if (limit.isPositive() && !request.patience().takesWaitingPlace()) {
+            throw cutShort("too many calls are waiting");
+        }
+        for (var left = limit; left.isPositive(); left = Duration.ofNanos(deadline - System.nanoTime())) {
+            if (awaited.comesWithin(left.compareTo(LOOK) < 0 ? left : LOOK)) {
+                return true;
+            }
+            if (request.patience().hasHungUp()) {
+                throw cutShort("the caller has hung up");
+            }
+        }
+        return false;
+    }
+
+    private CallRefusal cutShort(String why) {
+        return request.method().equals("GET")
+                ? new CallRefusal(Reply.UNAVAILABLE, "", why + "; try again")
+                : new CallRefusal(Reply.UNSURE, "",
+                        why + ", so this call waits no longer; what it has changed stands, see crm status");
+    }
+
     /** Parses the body as a JSON object. An empty body counts as an empty object. */
     JsonAt body(String... known) {
         var bytes = request.body();

@@ -51,13 +51,13 @@ final class HistoryCalls {
     }
 
     void addTo(Routes routes) {
-        routes.get("/v1/history/fencings", call -> turn.answer(() -> fencings(call)));
+        routes.get("/v1/history/fencings", call -> turn.answer(call, () -> fencings(call)));
         Map.<String, Reading>of("changes", this::changes, "version", this::version, "events", this::events,
                 "incidents", this::incidents, "status", this::status, "cib", this::cib, "why", this::why,
                 "graph", this::graph, "node-states", this::nodeStates, "diff", this::diff)
                 .forEach(
                         (name, read) -> routes.get("/v1/history/" + name,
-                                call -> turn.answer(() -> read.answer(call))));
+                                call -> turn.answer(call, () -> read.answer(call))));
     }
 
     private EventQuery query(Call call) {

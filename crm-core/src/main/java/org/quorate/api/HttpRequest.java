@@ -13,7 +13,7 @@ import java.util.TreeMap;
  */
 @SuppressWarnings("ArrayRecordComponent") // the body is read once and never compared
 record HttpRequest(String method, String path, TreeMap<String, List<String>> query, byte[] body,
-        String token) {
+        String token, Patience patience) {
 
     /** Splits {@code /v1/why?resource=web}; throws IllegalArgumentException for a bad escape. */
     static HttpRequest of(String method, String written, byte[] body, String token) {
@@ -31,7 +31,12 @@ record HttpRequest(String method, String path, TreeMap<String, List<String>> que
         }
         query.remove("");
         return new HttpRequest(method, decoded(mark < 0 ? target : target.substring(0, mark)), query, body,
-                token);
+                token, () -> false);
+    }
+
+    /** The same request, from a caller that may hang up. */
+    HttpRequest with(Patience limited) {
+        return new HttpRequest(method, path, query, body, token, limited);
     }
 
     private static String decoded(String text) {

@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.quorate.api.ClusterControl.Departure;
 import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
@@ -77,7 +76,7 @@ final class NodeCalls {
                 ? "asked by " + call.caller().user()
                 : why + " (" + call.caller().user() + ")";
         Audit.record(control, call, "this node is asked to leave");
-        return departed(control.leave(said, limit), limit);
+        return departed(call, control.leave(said, limit), limit);
     }
 
     /** The daemon exits and its resources keep running. The caller starts it again. */
@@ -85,12 +84,12 @@ final class NodeCalls {
         var body = call.body("v", "key", "client", "wait");
         var limit = Call.wait(body, "wait", STOP_LIMIT);
         Audit.record(control, call, "this daemon is asked to restart");
-        return departed(control.restart(limit), limit);
+        return departed(call, control.restart(limit), limit);
     }
 
-    private static Reply departed(CompletionStage<Departure> stage, Duration limit)
+    private static Reply departed(Call call, CompletionStage<Departure> stage, Duration limit)
             throws InterruptedException {
-        return switch (departure(stage, limit)) {
+        return switch (departure(call, stage, limit)) {
             case Departure.Left() -> ended("left", List.of());
             case Departure.Leaving(var waitingFor) -> ended("leaving", waitingFor);
             case Departure.Stays(var reason) -> ended("stays", List.of(reason));
@@ -114,13 +113,14 @@ final class NodeCalls {
         }
     }
 
-    private static Departure departure(CompletionStage<Departure> stage, Duration limit)
+    private static Departure departure(Call call, CompletionStage<Departure> stage, Duration limit)
             throws InterruptedException {
-        try {
-            return stage.toCompletableFuture().get(limit.plus(SLACK).toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            return new Departure.Leaving(List.of("the daemon did not report its progress"));
-        }
+        Departure unknown = new Departure.Leaving(List.of("the daemon did not report its progress"));
+        var departure = stage.exceptionally(_ -> unknown).toCompletableFuture();
+        var reported = new CountDownLatch(1);
+        var _ = departure.thenRun(reported::countDown);
+        call.await(part -> reported.await(part.toNanos(), TimeUnit.NANOSECONDS), limit.plus(SLACK));
+        return departure.getNow(unknown);
     }
 
     private static Reply ended(String how, List<String> says) {

@@ -25,12 +25,12 @@ final class OneAtATime {
         this.subject = subject;
     }
 
-    Reply answer(Callable<Reply> call) throws InterruptedException {
-        if (!turn.tryAcquire(TURN.toMillis(), TimeUnit.MILLISECONDS)) {
+    Reply answer(Call call, Callable<Reply> work) throws InterruptedException {
+        if (!call.await(part -> turn.tryAcquire(part.toNanos(), TimeUnit.NANOSECONDS), TURN)) {
             return Reply.problem(Reply.UNAVAILABLE, subject, "other queries are running; try again");
         }
         try {
-            var task = new FutureTask<>(call);
+            var task = new FutureTask<>(work);
             Thread.ofPlatform().name(subject + "-query").daemon().start(task);
             return task.get();
         } catch (ExecutionException e) {

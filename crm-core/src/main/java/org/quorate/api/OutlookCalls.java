@@ -90,7 +90,7 @@ final class OutlookCalls {
 
     Reply survive(Call call) throws InterruptedException {
         call.onlyQuery();
-        return turn.answer(() -> {
+        return turn.answer(call, () -> {
             if (!control.view().quorum().isQuorate()) {
                 throw new CallRefusal(Reply.UNAVAILABLE, "",
                         "this node has no quorum, so there is nothing left to lose; see crm status");

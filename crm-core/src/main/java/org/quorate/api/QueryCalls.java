@@ -45,7 +45,8 @@ final class QueryCalls {
             if (!since.get().matches("\\d{1,18}")) {
                 throw new CodecException("should be the revision of a status", "since");
             }
-            watch.change(Long.parseLong(since.get()), call.limit(STATUS_LIMIT));
+            long known = Long.parseLong(since.get());
+            watch.until(call, () -> control.view().revision() != known, call.limit(STATUS_LIMIT));
         }
         return StatusMaking.reply(control, clock.instant());
     }
@@ -124,7 +125,7 @@ final class QueryCalls {
         if (conditions.isEmpty()) {
             throw new CodecException("the query names nothing to wait for: ?until=settled", "until");
         }
-        boolean holds = watch.until(() -> {
+        boolean holds = watch.until(call, () -> {
             var snapshot = ClusterSnapshot.of(control);
             return conditions.stream().allMatch(condition -> condition.holds(snapshot));
         }, call.limit(WAIT_LIMIT));

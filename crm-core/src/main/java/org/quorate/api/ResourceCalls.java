@@ -58,7 +58,7 @@ final class ResourceCalls {
             return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began)
                     .put("to", to.value()));
         }
-        boolean isOver = isOver(effect, id, Request.Move.class, wait);
+        boolean isOver = isOver(call, effect, id, Request.Move.class, wait);
         var after = ClusterSnapshot.of(control);
         var hasMoved = isOver && after.isAt(id, to);
         var how = hasMoved ? "moved" : isOver ? "failed" : "waiting";
@@ -106,13 +106,14 @@ final class ResourceCalls {
     }
 
     /** Waits until this node has applied the request and the request has ended. */
-    private boolean isOver(Effect effect, ResourceId id, Class<? extends Request> kind, Duration wait)
+    private boolean isOver(Call call, Effect effect, ResourceId id, Class<? extends Request> kind,
+            Duration wait)
             throws InterruptedException {
         long index = switch (effect) {
             case Effect.At(var at) -> at;
             case Effect.Before() -> 0;
         };
-        return watch.until(() -> {
+        return watch.until(call, () -> {
             var state = control.state();
             return state.position().index() >= index
                     && state.resource(id).requests().stream().noneMatch(kind::isInstance);
@@ -158,7 +159,7 @@ final class ResourceCalls {
         if (wait.isZero()) {
             return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began));
         }
-        boolean isOver = isOver(effect, id, Request.Restart.class, wait);
+        boolean isOver = isOver(call, effect, id, Request.Restart.class, wait);
         var after = ClusterSnapshot.of(control);
         if (!isOver) {
             return Reply
@@ -211,7 +212,7 @@ final class ResourceCalls {
                             Json.texts(List.of())));
         }
         long index = effect instanceof Effect.At(var at) ? at : 0;
-        boolean settled = watch.until(() -> {
+        boolean settled = watch.until(call, () -> {
             var now = ClusterSnapshot.of(control);
             return now.state().position().index() >= index && now.isSettled();
         }, wait);

@@ -55,20 +55,20 @@ final class SecretCalls {
             if (asked == Doing.SHOW) {
                 Audit.record(control, call, "a secret is shown: " + path(parameter));
             }
-            return asked == Doing.SHOW ? shown(parameter) : reply(checked(parameter), arrival);
+            return asked == Doing.SHOW ? shown(parameter) : reply(call, checked(parameter), arrival);
         }
         var key = Call.key(body);
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
             var state = control.state();
             if (state.keys().holds(key)) {
-                return reply(Reply.fields().put("duplicate", true), arrival);
+                return reply(call, Reply.fields().put("duplicate", true), arrival);
             }
             var parameter = parameter(state, body);
             var doing = asked == Doing.SET && isInClear(parameter, body.text("value")) ? Doing.STASH : asked;
             var changed = changed(parameter, doing, body);
             if (changed.equals(parameter.resource())) {
-                return reply(Reply.fields().put("unnecessary", true), arrival);
+                return reply(call, Reply.fields().put("unnecessary", true), arrival);
             }
             var change = new EditCalls.Change(call.caller(), key, List.of(new PutResource(changed)), origin,
                     "resource secret " + changed.id() + " " + EnumWords.word(doing)
@@ -78,7 +78,7 @@ final class SecretCalls {
                             after -> Rewriting.of(state, after, clock.instant()))
                     : edits.commit(state.cib(), change);
             if (effect == EditCalls.Effect.TAKEN) {
-                return reply(Reply.fields().put("version", state.cib().version() + 1), arrival);
+                return reply(call, Reply.fields().put("version", state.cib().version() + 1), arrival);
             }
         }
         throw new CallRefusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
@@ -198,13 +198,12 @@ final class SecretCalls {
     }
 
     /** Waits for the members to apply the change, up to the limit, and lists those that have. */
-    private Reply reply(Json.Fields fields, Duration limit) throws InterruptedException {
+    private Reply reply(Call call, Json.Fields fields, Duration limit) throws InterruptedException {
         long index = control.state().position().index();
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!members().stream().allMatch(node -> control.hasApplied(node, index))
-                && System.nanoTime() - deadline < 0) {
-            Thread.sleep(LOOK);
-        }
+        call.await(part -> {
+            Thread.sleep(part.compareTo(LOOK) < 0 ? part : LOOK);
+            return members().stream().allMatch(node -> control.hasApplied(node, index));
+        }, limit);
         var have = members().stream().filter(node -> control.hasApplied(node, index)).toList();
         var lack = control.state().resourceNodes().stream().filter(node -> !have.contains(node)).toList();
         return Reply.ok(fields.put("have", Json.list(have, node -> Json.text(node.value())))

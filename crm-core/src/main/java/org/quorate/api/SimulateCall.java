@@ -39,7 +39,7 @@ final class SimulateCall {
 
     Reply answer(Call call) throws InterruptedException {
         var body = call.body("v", "configuration", "suppose", "failures", "date", "scores", "cib");
-        return turn.answer(() -> reply(simulate(body), body));
+        return turn.answer(call, () -> reply(simulate(body), body));
     }
 
     private Simulation simulate(JsonAt body) {

@@ -1,6 +1,7 @@
 package org.quorate.api;
 
 import java.io.IOException;
+import java.io.PushbackInputStream;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -45,6 +46,7 @@ public final class TcpPort implements AutoCloseable {
 
         private final Socket socket;
         private volatile boolean isKnown;
+        private Patience patience = () -> false;
 
         private Visitor(Socket socket) {
             this.socket = socket;
@@ -61,8 +63,15 @@ public final class TcpPort implements AutoCloseable {
 
         /** @param over its socket, or one that is layered on it */
         void serve(Socket over, ServerConnection.Handler handler) throws IOException {
-            new ServerConnection(Channels.newChannel(over.getInputStream()),
-                    Channels.newChannel(over.getOutputStream()), socket).serve(handler);
+            var in = new PushbackInputStream(over.getInputStream());
+            patience = () -> HangUps.onTcp(socket, in);
+            new ServerConnection(Channels.newChannel(in), Channels.newChannel(over.getOutputStream()), socket)
+                    .serve(handler);
+        }
+
+        /** For its running call. A visitor that was pushed out has hung up too. */
+        Patience patience() {
+            return patience;
         }
     }
 

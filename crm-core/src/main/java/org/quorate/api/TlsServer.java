@@ -93,7 +93,7 @@ public final class TlsServer {
         var caller = routes.holder(request.token());
         if (caller.isPresent()) {
             visitor.know();
-            return Response.of(routes.answer(_ -> caller.get(), request));
+            return Response.of(routes.answer(_ -> caller.get(), request.with(visitor.patience())));
         }
         long last = warnedAt.get();
         if (System.nanoTime() - last >= WARN_EVERY.toNanos()

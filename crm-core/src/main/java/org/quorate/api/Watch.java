@@ -21,7 +21,7 @@ public final class Watch {
     }
 
     /** Waits until the revision changes or the limit expires. */
-    void change(long revision, Duration limit) throws InterruptedException {
+    private void change(long revision, Duration limit) throws InterruptedException {
         try {
             control.changed(revision, limit).toCompletableFuture().get(limit.plus(SLACK).toMillis(),
                     TimeUnit.MILLISECONDS);
@@ -29,6 +29,11 @@ public final class Watch {
             // The caller rechecks the deadline and the state.
             return;
         }
+    }
+
+    /** Waits for the condition for as long as a caller has asked; see {@link Call#await}. */
+    boolean until(Call call, BooleanSupplier condition, Duration limit) throws InterruptedException {
+        return call.await(part -> until(condition, part), limit);
     }
 
     /**

@@ -140,7 +140,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     synchronized int watchers() {
-        return waiting.size();
+        return (int) waiting.stream().filter(change -> !change.isDone()).count();
     }
 
     /** The reasons reported against any move. */
