@@ -13,8 +13,8 @@ import org.quorate.decision.rehearsal.DrillForecast;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
+import org.quorate.model.FencingProof;
 import org.quorate.model.Problem;
-import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.Command;
@@ -97,8 +97,8 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
             throw new CallRefusal(Reply.CONFLICT, down);
         }
         if (mishap == Mishap.FENCE && snapshot.state().configuration().primitives().stream()
-                .noneMatch(Resource.Primitive::isFenceDevice)) {
-            throw refusal("no fence device is configured");
+                .noneMatch(FencingProof::isGivenBy)) {
+            throw refusal("no fence device is configured that could reset " + node);
         }
         if ((mishap == Mishap.FENCE || forecast.isFenced()) && node.equals(snapshot.view().node())) {
             throw refusal(node + " may be fenced, and then could not report; use another node");

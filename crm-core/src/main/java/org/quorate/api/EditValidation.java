@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.PrimitiveCheck;
+import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.model.Configuration;
 import org.quorate.model.IdleOptions;
 import org.quorate.model.LiveLimits;
@@ -16,6 +17,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.RoleChecks;
 import org.quorate.model.SealedValues;
 import org.quorate.model.Secrets;
+import org.quorate.model.UnusableAgents;
 import org.quorate.model.Validation;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Kind;
@@ -56,6 +58,7 @@ final class EditValidation {
         }
         problems.addAll(Validation.problems(after));
         problems.addAll(LiveLimits.problems(after));
+        problems.addAll(added(before, after, UnusableAgents::problems));
         problems.addAll(added(before, after, ControlCharacters::problems));
         problems.addAll(added(before, after, this::sealingProblems));
         ResetTimes.problem(control.state(), after).ifPresent(problems::add);
@@ -67,6 +70,7 @@ final class EditValidation {
         warnings.addAll(added(before, after, AccessCalls::warnings));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
         warnings.addAll(added(before, after, TiedSets::warnings));
+        warnings.addAll(added(before, after, UnprovenDevices::warnings));
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));
@@ -88,7 +92,7 @@ final class EditValidation {
             if (isNew) {
                 unpromotable(after, primitive).ifPresent(problems::add);
             }
-            if (isNew && !mayLackAgents) {
+            if (isNew && !mayLackAgents && UnusableAgents.refusal(primitive.agent()).isEmpty()) {
                 check(primitive, problems, warnings);
             }
         }
@@ -157,13 +161,6 @@ final class EditValidation {
 
     private void check(Primitive primitive, List<Problem> problems, List<Problem> warnings) {
         var path = "primitive " + primitive.id();
-        if (primitive.isFenceDevice() && primitive.agent().type().equals("fence_watchdog")) {
-            problems.add(new Problem(path,
-                    "a watchdog needs no device here: set 'watchdog "
-                            + "= auto' in quorated.conf; it is used when a node "
-                            + "has no fence device, or its device fails"));
-            return;
-        }
         switch (control.agents().metadata(primitive.agent())) {
             case Lookup.Found(var metadata) -> {
                 var findings = PrimitiveCheck.check(primitive, metadata);

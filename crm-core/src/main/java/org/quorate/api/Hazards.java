@@ -3,10 +3,12 @@ package org.quorate.api;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.model.Claim;
 import org.quorate.model.Configuration;
 import org.quorate.model.Durations;
+import org.quorate.model.FencingProof;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.OptionCatalog;
@@ -40,9 +42,10 @@ final class Hazards {
     /** The resources that write to shared data. They are accepted only with force. */
     static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
-        return Stream
-                .concat(hazards.of(Claim.PROMOTE, FORCE).stream(), hazards.missingWatchdog(FORCE).stream())
-                .toList();
+        var unguarded = hazards.hasDevice(Primitive::isFenceDevice)
+                ? List.<Problem>of()
+                : hazards.of(Claim.PROMOTE, FORCE);
+        return Stream.concat(unguarded.stream(), hazards.missingWatchdog(FORCE).stream()).toList();
     }
 
     /** Reports a missing watchdog if the configuration declares that every node has one. */
@@ -55,14 +58,21 @@ final class Hazards {
                                 + " set 'watchdog = auto' in quorated.conf on every node" + andElse));
     }
 
-    /** The other resources. They stay down until an operator confirms that the node is off. */
+    /**
+     * The other resources. They stay down until an operator confirms that the node is off. Shared data is
+     * among them if its device proves nothing, because earlier releases accept such a configuration.
+     */
     static List<Problem> others(ClusterState state, Configuration configuration) {
-        return new Hazards(state, configuration).of(Claim.START,
-                "; or set isolation=kill, if killing its processes is enough");
+        var hazards = new Hazards(state, configuration);
+        var started = hazards.of(Claim.START, "; or set isolation=kill, if killing its processes is enough");
+        var promoted = hazards.hasDevice(Primitive::isFenceDevice)
+                ? hazards.of(Claim.PROMOTE, "")
+                : List.<Problem>of();
+        return Stream.concat(started.stream(), promoted.stream()).toList();
     }
 
     private List<Problem> of(Claim claim, String andElse) {
-        if (isAnyDevice() || doAllNodesHaveAWatchdog()) {
+        if (hasDevice(FencingProof::isGivenBy) || doAllNodesHaveAWatchdog()) {
             return List.of();
         }
         return configuration.primitives().stream()
@@ -75,9 +85,9 @@ final class Hazards {
                 .toList();
     }
 
-    private boolean isAnyDevice() {
+    private boolean hasDevice(Predicate<Primitive> which) {
         return OptionCatalog.isOn(configuration, "fencing-enabled")
-                && configuration.primitives().stream().anyMatch(Primitive::isFenceDevice);
+                && configuration.primitives().stream().anyMatch(which);
     }
 
     private boolean doAllNodesHaveAWatchdog() {

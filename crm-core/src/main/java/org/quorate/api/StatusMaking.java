@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.access.Acls;
 import org.quorate.codec.StatusJson;
+import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
@@ -156,6 +157,8 @@ public final class StatusMaking {
         var configuration = snapshot.state().configuration();
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             unsafe.add("fencing-enabled=false: a node that does not answer is considered dead without proof");
+        } else {
+            unsafe.addAll(UnprovenDevices.unguarded(snapshot.state(), snapshot.at()));
         }
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");

@@ -22,6 +22,7 @@ import org.quorate.executor.AgentLauncher.Ended;
 import org.quorate.executor.AgentProcess.End;
 import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
+import org.quorate.model.UnusableAgents;
 
 /** The agents found in this node's folders. Metadata is asked for again when the agent's file has changed. */
 final class InstalledAgents implements AgentCatalog {
@@ -101,8 +102,7 @@ final class InstalledAgents implements AgentCatalog {
     }
 
     private String absent(AgentName name) {
-        var others = agents().stream().map(AgentName::toString).toList();
-        return "no agent " + name + " on this node" + Suggestion.hint(name.toString(), others);
+        return "no agent " + name + " on this node" + UnusableAgents.hint(name, agents());
     }
 
     private Lookup ask(AgentName name, Path file) throws IOException {

@@ -1,11 +1,11 @@
 package org.quorate.language;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
+import org.quorate.model.UnusableAgents;
 
 /**
  * Resolves an agent name such as {@code IPaddr2}, {@code systemd:nginx} or {@code ocf:quorate:IPaddr}. A bare
@@ -97,6 +97,10 @@ public final class AgentResolver {
     }
 
     private static String nearestType(SortedSet<AgentName> known, String type) {
+        var refusal = AgentName.parse("ocf:pacemaker:" + type).flatMap(UnusableAgents::refusal);
+        if (refusal.isPresent()) {
+            return "; " + refusal.get();
+        }
         var other = known.stream().filter(agent -> agent.type().equals(type)).findFirst();
         if (other.isPresent()) {
             return "; did you mean '" + other.get() + "'?";
@@ -116,9 +120,7 @@ public final class AgentResolver {
         if (known.isEmpty() || known.contains(name) || isService || isUnit(name)) {
             return List.of();
         }
-        var names = new ArrayList<String>();
-        known.forEach(agent -> names.add(agent.toString()));
-        return List.of("there is no agent '" + name + "' here" + Suggestion.hint(name.toString(), names));
+        return List.of("there is no agent '" + name + "' here" + UnusableAgents.hint(name, known));
     }
 
     /** The list of agents has only plain services, and no instances of templates or other kinds of units. */

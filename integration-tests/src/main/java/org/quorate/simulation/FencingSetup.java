@@ -29,9 +29,13 @@ record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
     static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),
             Collections.emptySortedSet());
 
+    /** The one device that is no path to the switch. It writes to a disk that nobody reads, and succeeds. */
+    static final ResourceId UNREAD_DISK = new ResourceId("disk-of-sbd");
+
     /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
+    private static final AgentName SBD = AgentName.parse("stonith:fence_sbd").orElseThrow();
 
     FencingSetup {
         devices = List.copyOf(devices);
@@ -58,7 +62,8 @@ record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
         unkillable.forEach(id -> edits.add(new ConfigurationEdit.SetMeta(id, "isolation", "fence")));
         var list = String.join(" ", hosts.stream().map(NodeName::value).toList());
         for (var device : devices) {
-            edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, AGENT,
+            var agent = device.equals(UNREAD_DISK) ? SBD : AGENT;
+            edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, agent,
                     List.of(NvSet.of(new TreeMap<>(Map.of("pcmk_host_list", list)))), List.of(),
                     SimulatedCib.operations())));
         }

@@ -11,7 +11,7 @@ import org.quorate.model.ResourceId;
 
 /**
  * The power switch behind the fence devices. A reported success is always true: the machine was powered off
- * after the request. Everything else can go wrong.
+ * after the request, unless the device is {@link FencingSetup#UNREAD_DISK}. Everything else can go wrong.
  */
 final class SimulatedPowerSwitch {
 
@@ -69,6 +69,10 @@ final class SimulatedPowerSwitch {
         long limit = timeout.toNanos();
         var shown = faults.getOrDefault(device, Map.of()).keySet().stream().findFirst();
         world.trace().add(device, () -> "is to fence " + target + shown.map(f -> ", " + f).orElse(""));
+        if (device.equals(FencingSetup.UNREAD_DISK)) {
+            answer(dice.millis(20, 200), limit, told);
+            return;
+        }
         if (shown.isEmpty()) {
             long acts = dice.millis(20, 200);
             act(target, acts, whenOff);

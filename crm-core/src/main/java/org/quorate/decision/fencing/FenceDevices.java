@@ -9,6 +9,7 @@ import org.quorate.agent.FenceDevice.Cover;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
+import org.quorate.model.FencingProof;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -35,9 +36,24 @@ final class FenceDevices {
     /**
      * The ways to fence the node, in the order in which they are tried. These are its topology levels if it
      * has any, else the single devices in order of definition. A device without a host list is asked when it
-     * is used.
+     * is used. A way whose success would prove nothing is left out.
      */
     List<FenceMethod> against(NodeName target) {
+        return configured(target).stream().filter(means -> prove(configuration, means.devices())).toList();
+    }
+
+    /** Whether the success of all these devices proves that their target is off. One proof is enough. */
+    static boolean prove(Configuration configuration, List<ResourceId> devices) {
+        return devices.stream().flatMap(id -> configuration.primitive(id).stream())
+                .anyMatch(FencingProof::isGivenBy);
+    }
+
+    /** Whether devices are configured for the node, but none of them counts. */
+    boolean lacksOnlyProof(NodeName target) {
+        return against(target).isEmpty() && !configured(target).isEmpty();
+    }
+
+    private List<FenceMethod> configured(NodeName target) {
         var levels = Topology.against(configuration, target);
         var all = levels.isEmpty()
                 ? configuration.primitives().stream().filter(Primitive::isFenceDevice)

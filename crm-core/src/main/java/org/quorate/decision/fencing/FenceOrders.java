@@ -18,7 +18,10 @@ public final class FenceOrders {
 
     private FenceOrders() {}
 
-    /** Empty if a device of the action is no longer configured. */
+    /**
+     * Empty if a device of the action is no longer configured, or if its success would prove nothing. The DC
+     * of an earlier release plans with such devices.
+     */
     public static Optional<FenceOrder> of(ClusterState state, Work.Fence fence, Instant now) {
         var configuration = state.configuration();
         var attributes = new EffectiveAttributes(configuration, now);
@@ -27,6 +30,9 @@ public final class FenceOrders {
         var named = devices.against(fence.target()).stream()
                 .filter(means -> means.name().equals(fence.device())).findFirst()
                 .map(FenceMethod::devices).orElse(java.util.List.of(fence.device()));
+        if (!FenceDevices.prove(configuration, named)) {
+            return Optional.empty();
+        }
         var found = new ArrayList<FenceDevice>();
         for (var id : named) {
             var primitive = configuration.primitive(id).filter(Primitive::isFenceDevice);

@@ -184,7 +184,8 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now());
         var means = devices.against(target);
         if (means.isEmpty()) {
-            return new FenceVerdict.Impossible(FenceVerdict.Why.NO_DEVICE);
+            return new FenceVerdict.Impossible(
+                    devices.lacksOnlyProof(target) ? FenceVerdict.Why.NO_PROOF : FenceVerdict.Why.NO_DEVICE);
         }
         var ways = ways(situation, devices, means, runners(situation, needed));
         if (ways.isEmpty()) {

@@ -30,7 +30,8 @@ public sealed interface FenceVerdict {
     enum Why {
 
         DISABLED("fencing-enabled is false"), NO_DEVICE("no fence device covers it"), NOBODY(
-                "no other node is available to fence it");
+                "no other node is available to fence it"), NO_PROOF(
+                        "its fence devices cannot prove that it is off");
 
         private final String words;
 

@@ -59,7 +59,11 @@ public final class Shots {
         if (FabricFencing.isUsed(configuration, attributes)) {
             return Optional.of("a fence device that leaves its target running does not count");
         }
-        return new FenceDevices(configuration, attributes, now).against(target).isEmpty()
+        var devices = new FenceDevices(configuration, attributes, now);
+        if (devices.lacksOnlyProof(target)) {
+            return Optional.of("no fence device can prove that " + target + " is off");
+        }
+        return devices.against(target).isEmpty()
                 ? Optional.of("no fence device covers " + target)
                 : Optional.empty();
     }

@@ -53,7 +53,7 @@ class RehearsalTest {
     }
 
     /** A cluster at rest, in which all of these resources prefer n1. */
-    private static ClusterState running(int nodes, Resource.Primitive... more) {
+    static ClusterState running(int nodes, Resource.Primitive... more) {
         var story = Story.withGraces(nodes).configure(more);
         story.apply(new Command.FormPair(voters(nodes), NOON));
         story.state().configuration().primitives().forEach(one -> story.apply(story.edit(
@@ -203,7 +203,7 @@ class RehearsalTest {
                 Optional.empty());
     }
 
-    private static Survival untimed(ClusterState state, Instant at) {
+    static Survival untimed(ClusterState state, Instant at) {
         return new Survival(state, at, voters(state.nodes().size()), _ -> Optional.empty(), Optional.empty());
     }
 

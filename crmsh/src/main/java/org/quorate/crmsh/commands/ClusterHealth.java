@@ -10,6 +10,8 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusFailures;
 import org.quorate.display.StatusSections;
+import org.quorate.model.AgentName;
+import org.quorate.model.FencingProof;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
@@ -70,11 +72,14 @@ final class ClusterHealth {
         }
     }
 
-    /** Only a fencing proves that a device works. */
+    /** Only a fencing proves that a device works, and with some agents not even that. */
     private List<String> fenceProofs(ClusterStatus status) {
         var devices = status.primitives().stream()
-                .filter(each -> each.agent().orElse("").startsWith("stonith:")).map(ResourceLine::id)
-                .toList();
+                .filter(each -> each.agent().flatMap(AgentName::parse)
+                        .filter(agent -> agent.standard().equals("stonith")
+                                && FencingProof.doubt(agent).isEmpty())
+                        .isPresent())
+                .map(ResourceLine::id).toList();
         if (devices.isEmpty() || !(session.api().tryGet("/v1/history/fencings",
                 MACHINES_LIMIT) instanceof CallResult.Done(var reply))) {
             return List.of();

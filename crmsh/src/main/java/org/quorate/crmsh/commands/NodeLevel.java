@@ -8,8 +8,8 @@ import org.quorate.codec.Json;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.EnumWords;
+import org.quorate.model.FencingProof;
 import org.quorate.model.Printable;
-import org.quorate.model.Resource;
 import org.quorate.state.NodeStatus;
 import org.quorate.status.NodeLine;
 
@@ -198,7 +198,7 @@ final class NodeLevel implements Level {
         var node = arguments.text(0);
         KnownNames.node(session.status(), node);
         boolean hasDevice = Workspace.read(session).configuration().primitives().stream()
-                .anyMatch(Resource.Primitive::isFenceDevice);
+                .anyMatch(FencingProof::isGivenBy);
         if (!hasDevice) {
             throw Refusal.because("no fence device is configured that could reset " + node);
         }
