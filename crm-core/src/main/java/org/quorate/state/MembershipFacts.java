@@ -1,8 +1,6 @@
 package org.quorate.state;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,26 +30,7 @@ public final class MembershipFacts {
                 : VoterList.settled(Voters.AT_SET_UP, atSetUp);
         var awaited = new TreeSet<>(voters.awaited().stream().map(Voter::name).toList());
         return new Standings(state.position().index(), nodes, list, Owners.timings(state.configuration()),
-                awaited, voters.lineage(), idle(state));
-    }
-
-    /** The members on which nothing may run. There are none while a transition is under way. */
-    private static List<NodeName> idle(ClusterState state) {
-        if (state.progress().endings().size() < state.progress().transition().actions().size()) {
-            return List.of();
-        }
-        var idle = new ArrayList<NodeName>();
-        state.nodes().forEach((name, status) -> {
-            if (status.presence() == NodeStatus.Presence.MEMBER && !mayRunAnything(state, name)) {
-                idle.add(name);
-            }
-        });
-        return idle;
-    }
-
-    private static boolean mayRunAnything(ClusterState state, NodeName node) {
-        return state.resources().values().stream().anyMatch(status -> status.on(node).activity().mayRun())
-                || Owners.has(state, node);
+                awaited, voters.lineage());
     }
 
     /**

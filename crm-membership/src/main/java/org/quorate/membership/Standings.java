@@ -1,8 +1,6 @@
 package org.quorate.membership;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -17,16 +15,14 @@ import java.util.TreeSet;
  * @param list the voters
   * @param timings the timings in force in this state
  * @param awaited the nodes that are to become voters
- * @param dozers the voters that run nothing, and so may read their heartbeats only once a period. Only so
- *     many are kept that each forms a majority with the voters that always listen
  */
 public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, VoterList list,
-        Timings timings, SortedSet<NodeName> awaited, Lineage lineage, List<NodeName> dozers) {
+        Timings timings, SortedSet<NodeName> awaited, Lineage lineage) {
 
     /** A log in its first epoch that awaits no voter. */
     public Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nodes, VoterList list,
             Timings timings) {
-        this(appliedIndex, nodes, list, timings, new TreeSet<>(), Lineage.NONE, List.of());
+        this(appliedIndex, nodes, list, timings, new TreeSet<>(), Lineage.NONE);
     }
 
     /** Uses the default timings and a settled voter list. */
@@ -38,10 +34,6 @@ public record Standings(long appliedIndex, SortedMap<NodeName, NodeStanding> nod
     public Standings {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
-        var voting = new ArrayList<>(list.names());
-        voting.retainAll(dozers);
-        int most = list.names().size() - Math.max(1, list.majority() - 1);
-        dozers = List.copyOf(voting.subList(0, Math.min(voting.size(), most)));
     }
 
     public long votersVersion() {

@@ -1,7 +1,5 @@
 package org.quorate.simulation;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -10,7 +8,6 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
-import org.quorate.membership.lease.Doze;
 import org.quorate.membership.lease.HeartbeatCore;
 import org.quorate.membership.lease.HeartbeatEffect;
 import org.quorate.membership.lease.HeartbeatEvent;
@@ -34,8 +31,6 @@ final class SimulatedHeartbeats {
     private long wakeAt = Long.MAX_VALUE;
     private long sequence;
     private long deafUntil;
-    private long dozesUntil = Doze.NONE;
-    private final List<HeartbeatEvent.Arrival> unread = new ArrayList<>();
 
     SimulatedHeartbeats(SimulatedDaemon daemon, Standings known, Consumer<MembershipEvent> listener) {
         this.daemon = daemon;
@@ -74,7 +69,6 @@ final class SimulatedHeartbeats {
     /** Drops the datagrams that arrived during a long pause. */
     void afterStop(long nanos) {
         if (nanos > Timings.DEFAULT.failureDetection().toNanos()) {
-            unread.clear();
             step(new HeartbeatEvent.Tick());
             deafUntil = machine.world().agenda().now();
         }
@@ -86,11 +80,7 @@ final class SimulatedHeartbeats {
         }
         look();
         var message = machine.world().seams().received(daemon, datagram.from(), datagram.message());
-        if (machine.clock().boot() < dozesUntil) {
-            unread.add(new HeartbeatEvent.Arrival(datagram.from(), message, machine.clock().boot()));
-        } else {
-            step(new HeartbeatEvent.Received(datagram.from(), message));
-        }
+        step(new HeartbeatEvent.Received(datagram.from(), message));
     }
 
     /** The first datagram of a new life only introduces it. Reordered or misaddressed ones are dropped. */
@@ -111,17 +101,10 @@ final class SimulatedHeartbeats {
     }
 
     private void step(HeartbeatEvent event) {
-        if (!unread.isEmpty()) {
-            var together = new HeartbeatEvent.ReceivedTogether(unread);
-            unread.clear();
-            step(together);
-        }
         var step = machine.world().seams().step(daemon, core, state, event, machine.clock().boot());
         state = step.state();
-        dozesUntil = Doze.until(machine.name(), state, step.wakeAt(), machine.clock().boot());
-        long next = dozesUntil == Doze.NONE ? step.wakeAt() : dozesUntil;
-        if (next != wakeAt) {
-            wakeAt = next;
+        if (step.wakeAt() != wakeAt) {
+            wakeAt = step.wakeAt();
             sleep();
         }
         step.effects().forEach(this::perform);

@@ -187,17 +187,6 @@ final class Bridge implements LogListener, LogControl {
     }
 
     @Override
-    public long quietTerm(NodeName to) {
-        var known = open();
-        return known.isPresent() ? known.get().quietTerm(to) : NOT_QUIET;
-    }
-
-    @Override
-    public void heardQuietTerm(NodeName from, long term) {
-        open().ifPresent(known -> known.heardQuietTerm(from, term));
-    }
-
-    @Override
     public void stand(NodeName silentLeader, long term) {
         open().ifPresent(known -> known.stand(silentLeader, term));
     }

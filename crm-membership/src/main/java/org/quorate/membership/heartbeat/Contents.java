@@ -38,7 +38,7 @@ final class Contents {
                 int length = Math.min(bytes.length, LONGEST_TEXT);
                 to.put(OBJECTION).putShort((short) length).put(bytes, 0, length);
             }
-            case Frame.Core(var message, var trailer, var epochs, var quietTerm) -> {
+            case Frame.Core(var message, var trailer, var epochs) -> {
                 write(message, to);
                 if (to.remaining() >= ReplicaTrailer.BYTES + Wire.MAC_BYTES) {
                     trailer.write(to);
@@ -47,9 +47,7 @@ final class Contents {
                         && to.remaining() >= EpochTrailer.BYTES + Wire.MAC_BYTES) {
                     epochs.write(to);
                 }
-                if (quietTerm != LogControl.NOT_QUIET) {
-                    to.putLong(quietTerm);
-                }
+                // The next eight bytes of a Renew stay unused: release 6f8bfb2c reads a Raft term there.
             }
         }
     }
@@ -95,8 +93,8 @@ final class Contents {
             case CHALLENGE -> new Frame.Challenge(from.getLong());
             case ECHO -> new Frame.Echo(from.getLong());
             case OBJECTION -> new Frame.Objection(text(from));
-            default -> new Frame.Core(message(kind, from), ReplicaTrailer.read(from), EpochTrailer.read(from),
-                    from.remaining() < Long.BYTES ? LogControl.NOT_QUIET : from.getLong());
+            default ->
+                new Frame.Core(message(kind, from), ReplicaTrailer.read(from), EpochTrailer.read(from));
         };
     }
 

@@ -20,17 +20,11 @@ record Frame(int link, NodeName from, NodeName to, long life, long toLife, long 
 
     sealed interface Content {}
 
-    /**
-     * A message of the heartbeat core, with its trailers.
-     *
-     * @param quietTerm see {@link LogControl#quietTerm}
-     */
-    record Core(Message message, ReplicaTrailer trailer, EpochTrailer epochs, long quietTerm)
-            implements
-                Content {
+    /** A message of the heartbeat core, with its trailers. */
+    record Core(Message message, ReplicaTrailer trailer, EpochTrailer epochs) implements Content {
 
         Core(Message message, ReplicaTrailer trailer) {
-            this(message, trailer, EpochTrailer.NONE, LogControl.NOT_QUIET);
+            this(message, trailer, EpochTrailer.NONE);
         }
     }
 

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -40,6 +39,8 @@ public final class Heartbeats implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
     private static final long CLOSE_LIMIT_MS = 1000;
+    /** After this many datagrams in a period the thread pauses, so that a flood cannot take a processor. */
+    private static final int BURST = 16;
 
     private final HeartbeatSettings settings;
     private final BootClock clock;
@@ -54,9 +55,8 @@ public final class Heartbeats implements AutoCloseable {
     private final VitalsRecorder recorder;
     private final Absences absences;
     private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
-    private final HeartbeatSleep sleep;
-    /** What has been read from one link, until it is stepped. */
-    private final List<HeartbeatEvent.Arrival> messages = new ArrayList<>();
+    /** How long the thread sleeps after a {@link #BURST}. */
+    private final long pauseNanos;
     /** Whether the others look this node up, and so may not have its newest address yet. */
     private final boolean hasName;
     private final Thread thread;
@@ -68,6 +68,8 @@ public final class Heartbeats implements AutoCloseable {
     private long wakeAt;
     private long polledAt;
     private long ranAt;
+    /** The datagrams that were read since the last pause or Renew. */
+    private int received;
 
     private Heartbeats(HeartbeatSettings settings, Standings known, Ports ports, LinkSockets links) {
         this.settings = settings;
@@ -84,7 +86,7 @@ public final class Heartbeats implements AutoCloseable {
         this.polledAt = wakeAt;
         this.recorder = new VitalsRecorder(wakeAt);
         this.absences = new Absences(wakeAt);
-        this.sleep = new HeartbeatSleep(links, settings.timings());
+        this.pauseNanos = settings.timings().heartbeatPeriod().toNanos() / 50;
         this.state = HeartbeatState.begin(known, wakeAt);
         this.thread = Thread.ofPlatform().name("heartbeat").daemon().unstarted(this::run);
     }
@@ -174,18 +176,23 @@ public final class Heartbeats implements AutoCloseable {
     }
 
     private void awaitAndRun() {
-        long dozed = sleep.sleep(settings.self(), state, wakeAt, ranAt);
+        if (received >= BURST) {
+            received = 0;
+            links.gather(pauseNanos);
+        } else {
+            links.await(wakeAt - ranAt);
+        }
         long now = clock.nanos();
-        recorder.woke(dozed > 0 ? ranAt + dozed : wakeAt, Math.min(dozed, now - ranAt), now);
+        recorder.woke(wakeAt, now);
         if (now - ranAt > timings().failureDetection().toNanos()) {
             afterPause(now - ranAt);
         }
-        if (dozed > 0) {
-            // Any other step could end a lease whose answers lie unread.
-            readLinks();
-        }
-        runOnce(now, dozed > 0 ? timings().failureDetection() : timings().heartbeatPeriod());
+        long renewalDue = state.nextRenewAt();
+        runOnce(now);
         ranAt = clock.nanos();
+        if (state.nextRenewAt() != renewalDue) {
+            received = 0;
+        }
     }
 
     /** The current timings. */
@@ -196,14 +203,12 @@ public final class Heartbeats implements AutoCloseable {
     /** Drops the datagrams received during a pause: they may be as old as the pause. */
     private void afterPause(long pauseNanos) {
         step(new HeartbeatEvent.Tick());
-        for (int link = 0; link < links.count(); link++) {
-            links.receive(link, (_, _, _, _) -> {});
-        }
+        links.receive((_, _, _) -> {});
         transport.paused(pauseNanos, clock.nanos());
     }
 
-    private void runOnce(long now, Duration pollEvery) {
-        if (logChanged || now - polledAt >= pollEvery.toNanos()) {
+    private void runOnce(long now) {
+        if (logChanged || now - polledAt >= timings().heartbeatPeriod().toNanos()) {
             logChanged = false;
             polledAt = now;
             pollLog();
@@ -213,7 +218,7 @@ public final class Heartbeats implements AutoCloseable {
         for (var event = pendingEvents.poll(); event != null; event = pendingEvents.poll()) {
             listener.accept(event);
         }
-        readLinks();
+        links.receive(this::receive);
         if (clock.nanos() >= wakeAt) {
             step(new HeartbeatEvent.Tick());
         }
@@ -253,7 +258,7 @@ public final class Heartbeats implements AutoCloseable {
 
     /**
      * Polls the log. Runs when the log signals a change, and once per period because some changes are not
-     * signalled. A node that dozes looks once in D: it stops dozing when any voter applies an entry.
+     * signalled.
      */
     private void pollLog() {
         var end = log.logEnd();
@@ -268,38 +273,18 @@ public final class Heartbeats implements AutoCloseable {
         }
     }
 
-    private void readLinks() {
-        for (int link = 0; link < links.count(); link++) {
-            links.receive(link, this::receive);
-            if (!messages.isEmpty()) {
-                step(new HeartbeatEvent.ReceivedTogether(messages), link, clock.nanos());
-                messages.clear();
-            }
-        }
-    }
-
-    private void receive(int link, InetSocketAddress source, ByteBuffer datagram, long waited) {
+    private void receive(int link, InetSocketAddress source, ByteBuffer datagram) {
+        received++;
         long now = clock.nanos();
-        var opened = transport.open(link, source, datagram, now);
-        // The wall clock may have been set meanwhile.
-        boolean isTimed = waited >= 0 && waited < timings().lease().toNanos();
-        sleep.received(isTimed && opened.isPresent() && opened.get().isRoutine(), now);
-        if (opened.isPresent()) {
-            take(opened.get(), isTimed ? now - waited : now, now);
-        }
-    }
-
-    private void take(SecureTransport.Verified verified, long arrivedAt, long now) {
-        recorder.heard(verified.from(), arrivedAt, now);
-        if (absences.endedBy(verified.from(), timings().lease(), now)) {
-            Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
-        }
-        if (verified.quietTerm() != LogControl.NOT_QUIET) {
-            log.heardQuietTerm(verified.from(), verified.quietTerm());
-        }
-        progress.heard(verified.from(), verified.message(), verified.trailer())
-                .ifPresent(this::reportStaleLog);
-        messages.add(new HeartbeatEvent.Arrival(verified.from(), verified.message(), arrivedAt));
+        transport.open(link, source, datagram, now).ifPresent(verified -> {
+            recorder.heard(verified.from(), now);
+            if (absences.endedBy(verified.from(), timings().lease(), now)) {
+                Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
+            }
+            progress.heard(verified.from(), verified.message(), verified.trailer())
+                    .ifPresent(this::reportStaleLog);
+            step(new HeartbeatEvent.Received(verified.from(), verified.message()), link, now);
+        });
     }
 
     /** This node's log has lost entries, so it must not vote. Tells the other nodes how to replace it. */

@@ -22,10 +22,10 @@ final class LinkSockets implements AutoCloseable {
     /** The most datagrams read from one link before the next link is served. */
     private static final int MOST_AT_ONCE = 64;
 
-    /** Handles a received datagram. See {@link UdpSocket#waitedNanos}. */
+    /** Handles a received datagram. */
     interface Receiver {
 
-        void received(int link, InetSocketAddress source, ByteBuffer datagram, long waitedNanos);
+        void received(int link, InetSocketAddress source, ByteBuffer datagram);
     }
 
     private final UdpSocket[] sockets;
@@ -79,11 +79,6 @@ final class LinkSockets implements AutoCloseable {
         wait.await(nanos);
     }
 
-    /** Waits for a wake-up or the timeout. */
-    void doze(long nanos) {
-        wait.awaitWakeUp(nanos);
-    }
-
     /** Lets datagrams gather for that long. */
     void gather(long nanos) {
         wait.sleep(nanos);
@@ -98,16 +93,18 @@ final class LinkSockets implements AutoCloseable {
         return System.nanoTime() - mutedUntil < 0;
     }
 
-    /** Passes a limited number of a link's datagrams to the receiver. */
-    void receive(int link, Receiver receiver) {
+    /** Passes received datagrams to the receiver, a limited number per link. */
+    void receive(Receiver receiver) {
         boolean isMuted = isMuted();
-        for (int count = 0; count < MOST_AT_ONCE; count++) {
-            var source = sockets[link].receive(incoming);
-            if (source.isEmpty()) {
-                break;
-            }
-            if (!isMuted && incoming.limit() <= Wire.LONGEST) {
-                receiver.received(link, source.get(), incoming, sockets[link].waitedNanos());
+        for (int link = 0; link < sockets.length; link++) {
+            for (int count = 0; count < MOST_AT_ONCE; count++) {
+                var source = sockets[link].receive(incoming);
+                if (source.isEmpty()) {
+                    break;
+                }
+                if (!isMuted && incoming.limit() <= Wire.LONGEST) {
+                    receiver.received(link, source.get(), incoming);
+                }
             }
         }
     }

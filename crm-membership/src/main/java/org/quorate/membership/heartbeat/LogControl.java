@@ -7,9 +7,6 @@ import org.quorate.membership.lease.LogEnd;
 /** The log operations that the heartbeats use. A method may block unless it says otherwise. */
 public interface LogControl {
 
-    /** In place of a term: Raft's own heartbeats are needed. No leader has this term. */
-    long NOT_QUIET = 0;
-
     /**
      * Starts an election at once, if {@code silentLeader} still leads in {@code term}. If
      * {@code silentLeader} is this node, starts one only if there is still no leader.
@@ -30,10 +27,4 @@ public interface LogControl {
 
     /** The end of this voter's log. Must not block. */
     LogEnd logEnd();
-
-    /** The term in which a Renew to that node stands in for Raft's heartbeat. Must not block. */
-    long quietTerm(NodeName to);
-
-    /** Takes that term from another node's Renew. Must not block. */
-    void heardQuietTerm(NodeName from, long term);
 }

@@ -75,8 +75,7 @@ final class Mailbox {
             case HeartbeatEvent.LogGrew _ -> 5;
             case HeartbeatEvent.Watch _ -> 6;
             case HeartbeatEvent.HandOverAsked _,HeartbeatEvent.Asked _,HeartbeatEvent.Withdrawn _ -> QUESTION;
-            case HeartbeatEvent.Tick _,HeartbeatEvent.Received _,HeartbeatEvent.ReceivedTogether _ ->
-                QUESTION;
+            case HeartbeatEvent.Tick _,HeartbeatEvent.Received _ -> QUESTION;
         };
     }
 }

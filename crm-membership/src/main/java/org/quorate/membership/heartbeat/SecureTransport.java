@@ -31,7 +31,6 @@ final class SecureTransport {
     private final Notices notices;
     private final ReplicaProgress progress;
     private final Kinships kinships;
-    private final LogControl log;
     private final DuplicateNames duplicateNames;
     private final long life;
     private final ByteBuffer outgoing = ByteBuffer.allocate(Wire.LONGEST);
@@ -39,12 +38,7 @@ final class SecureTransport {
     private long nextObjectionAt = Long.MIN_VALUE;
 
     /** A verified message. */
-    record Verified(NodeName from, Message message, ReplicaTrailer trailer, long quietTerm) {
-
-        boolean isRoutine() {
-            return message instanceof Message.Renew || message instanceof Message.Answer;
-        }
-    }
+    record Verified(NodeName from, Message message, ReplicaTrailer trailer) {}
 
     SecureTransport(HeartbeatSettings settings, LinkSockets links, Heartbeats.Ports ports,
             SecureRandom random) {
@@ -53,7 +47,6 @@ final class SecureTransport {
         this.wallClock = ports.wallClock();
         this.progress = ports.progress();
         this.kinships = ports.kinships();
-        this.log = ports.log();
         this.life = random.nextLong() | 1;
         this.peers = new Peers(settings.self(), links.count(),
                 () -> new ReplayGuard(life, links.count(), random::nextLong));
@@ -73,8 +66,7 @@ final class SecureTransport {
 
     void send(NodeName to, Message message, int link) {
         var trailer = progress.trailerFor(message, to).under(kinships.lineage(), to);
-        var content = new Frame.Core(message, trailer, kinships.trailerFor(to),
-                message instanceof Message.Renew ? log.quietTerm(to) : LogControl.NOT_QUIET);
+        var content = new Frame.Core(message, trailer, kinships.trailerFor(to));
         peers.named(to).ifPresent(peer -> send(peer, peer.session().life(), content, link));
     }
 
@@ -141,9 +133,9 @@ final class SecureTransport {
             case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
                 compareClocks(peer, frame, now);
-                return frame.content() instanceof Frame.Core(var message, var trailer, var epochs, var term)
+                return frame.content() instanceof Frame.Core(var message, var trailer, var epochs)
                         && isRelated(frame.from(), epochs, now)
-                                ? Optional.of(new Verified(frame.from(), message, trailer, term))
+                                ? Optional.of(new Verified(frame.from(), message, trailer))
                                 : Optional.empty();
             }
             case ReplayGuard.Dropped() -> {

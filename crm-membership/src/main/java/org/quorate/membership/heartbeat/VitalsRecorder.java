@@ -23,8 +23,6 @@ final class VitalsRecorder {
     /** How much of the lease had elapsed when it was extended. */
     private final RecentWorst leaseUsed;
     private long leaseUntil = NOT_HELD;
-    /** How long the thread has just left its answers unread on purpose. They count from their arrival. */
-    private long dozed;
     private Leadership leader = new Leadership.NoLeader();
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private final AtomicLong leasesEnded = new AtomicLong();
@@ -41,18 +39,17 @@ final class VitalsRecorder {
         urgency = given;
     }
 
-    void woke(long wantedAt, long dozedNanos, long now) {
-        dozed = dozedNanos;
+    void woke(long wantedAt, long now) {
         lateness.add(Math.max(0, now - wantedAt), now);
     }
 
-    void heard(NodeName node, long at, long now) {
+    void heard(NodeName node, long now) {
         var before = heard.get(node);
         var gap = before == null ? new RecentWorst(now) : before.gap();
         if (before != null) {
-            gap.add(at - before.at(), now);
+            gap.add(now - before.at(), now);
         }
-        heard.put(node, new Heard(at, gap));
+        heard.put(node, new Heard(now, gap));
     }
 
     /** @param lease the current L */
@@ -60,7 +57,7 @@ final class VitalsRecorder {
         switch (event) {
             case MembershipEvent.LeaseHeld(_, var until, _) -> {
                 if (leaseUntil != NOT_HELD) {
-                    leaseUsed.add(lease.toNanos() - (leaseUntil - now) - dozed, now);
+                    leaseUsed.add(lease.toNanos() - (leaseUntil - now), now);
                 }
                 leaseUntil = until;
             }

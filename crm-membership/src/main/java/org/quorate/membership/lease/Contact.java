@@ -26,8 +26,8 @@ record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
     /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
-    Contact heard(NodeName from, long at) {
-        return new Contact(answeredAsOf, heardAt.raised(from, at), hears, lists, regainedAt);
+    Contact heard(NodeName from, long now) {
+        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt);
     }
 
     Contact answered(NodeName voter, Message.Answer answer, long now) {

@@ -35,12 +35,7 @@ public final class HeartbeatCore {
         switch (event) {
             case HeartbeatEvent.Tick() -> {
             }
-            case HeartbeatEvent.Received(var from, var message) -> step.receive(from, message, step.now);
-            case HeartbeatEvent.ReceivedTogether(var messages) -> {
-                for (var each : messages) {
-                    step.receive(each.from(), each.message(), each.at());
-                }
-            }
+            case HeartbeatEvent.Received(var from, var message) -> step.receive(from, message);
             case HeartbeatEvent.IncarnationTaken(var mine) -> LeasePhase.take(step, mine);
             case HeartbeatEvent.StandingsApplied(var standings) -> LeasePhase.take(step, standings);
             case HeartbeatEvent.LogApplied applied -> {

@@ -1,7 +1,6 @@
 package org.quorate.membership.lease;
 
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
@@ -19,17 +18,6 @@ public sealed interface HeartbeatEvent {
 
     /** An authentic, fresh message came in. */
     record Received(NodeName from, Message message) implements HeartbeatEvent {}
-
-    /** Such a message, and when it arrived. The wall clock has a part in that, so no safety rests on it. */
-    record Arrival(NodeName from, Message message, long at) {}
-
-    /** Messages that were read together. All of them count before any time runs out. */
-    record ReceivedTogether(List<Arrival> messages) implements HeartbeatEvent {
-
-        public ReceivedTogether {
-            messages = List.copyOf(messages);
-        }
-    }
 
     record IncarnationTaken(Incarnation mine) implements HeartbeatEvent {}
 

@@ -67,11 +67,7 @@ final class HeartbeatStep {
 
     /** Whether a majority of voters has answered a request that was sent within the last L. */
     boolean hasContact() {
-        return hadContact(now);
-    }
-
-    boolean hadContact(long at) {
-        return contact.majorityAsOf(standings()) > at - timings().lease().toNanos();
+        return contact.majorityAsOf(standings()) > now - timings().lease().toNanos();
     }
 
     void tell(MembershipEvent event) {
@@ -91,23 +87,23 @@ final class HeartbeatStep {
 
     void send(NodeName to, Message message) {
         if (to.equals(self)) {
-            receive(self, message, now);
+            receive(self, message);
         } else {
             effects.add(new HeartbeatEffect.Send(to, message));
         }
     }
 
-    void receive(NodeName from, Message message, long arrivedAt) {
+    void receive(NodeName from, Message message) {
         if (!from.equals(self)) {
-            contact = contact.heard(from, arrivedAt);
+            contact = contact.heard(from, now);
         }
         switch (message) {
             case Message.Renew renew -> {
-                answer(from, renew, arrivedAt);
+                answer(from, renew);
                 alignRenew(from);
             }
             case Message.Answer answer -> {
-                LeasePhase.take(this, from, answer, arrivedAt);
+                LeasePhase.take(this, from, answer);
                 StallPhase.compare(this, answer);
             }
             case Message.SilenceAsk ask -> answerSilence(from, ask);
@@ -153,10 +149,9 @@ final class HeartbeatStep {
         return silence >= timings().leaderSilence().toNanos();
     }
 
-    private void answer(NodeName node, Message.Renew renew, long arrivedAt) {
+    private void answer(NodeName node, Message.Renew renew) {
         var hears = book.heardWithin(timings().failureDetection(), now);
-        var asker = new Owner(node, renew.incarnation());
-        var answered = book.hearing(asker, renew, arrivedAt).answer(asker, renew, applied, hears, now);
+        var answered = book.answer(new Owner(node, renew.incarnation()), renew, applied, hears, now);
         book = answered.book();
         send(node, answered.answer());
     }

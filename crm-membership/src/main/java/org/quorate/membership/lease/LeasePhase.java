@@ -31,8 +31,8 @@ final class LeasePhase {
         }
     }
 
-    static void take(HeartbeatStep step, NodeName voter, Message.Answer answer, long arrivedAt) {
-        boolean hadContact = step.hadContact(arrivedAt);
+    static void take(HeartbeatStep step, NodeName voter, Message.Answer answer) {
+        boolean hadContact = step.hasContact();
         step.contact = step.contact.answered(voter, answer, step.now);
         if (!hadContact && step.hasContact()) {
             step.contact = step.contact.regained(step.now);

@@ -55,11 +55,6 @@ final class Readings<K extends Comparable<K>> {
         return place;
     }
 
-    /** Like {@link #with}, but keeps a larger number. */
-    Readings<K> raised(K key, long value) {
-        return with(key, Math.max(value, get(key, value)));
-    }
-
     Readings<K> with(K key, long value) {
         int place = placeOf(key);
         if (place < 0) {

@@ -32,9 +32,9 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
     Answered answer(Owner asker, Message.Renew renew, AppliedPosition applied, List<NodeName> hears,
             long now) {
         var standing = applied.of(asker);
-        var book = this;
+        var book = hearing(asker, renew, now);
         if (standing == Standing.MEMBER) {
-            book = new VoterBook(startedAt, heard, appliedIndexes,
+            book = new VoterBook(startedAt, book.heard, book.appliedIndexes,
                     memberAnswers.with(asker, now).from(now - KEPT.toNanos()));
         }
         return new Answered(book, new Message.Answer(renew.incarnation(), renew.sentAt(), standing,
@@ -42,11 +42,11 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
     }
 
     /** Only a two-way Renew counts as heard: a node that hears nobody is as good as dead. */
-    VoterBook hearing(Owner asker, Message.Renew renew, long at) {
+    private VoterBook hearing(Owner asker, Message.Renew renew, long now) {
         if (renew.hearing() != Message.Hearing.TWO_WAY) {
             return this;
         }
-        var times = heard.raised(asker, at).from(at - KEPT.toNanos());
+        var times = heard.with(asker, now).from(now - KEPT.toNanos());
         var indexes = appliedIndexes.with(asker, renew.appliedIndex());
         return new VoterBook(startedAt, times,
                 indexes.size() == times.size() ? indexes : indexes.only(times::has), memberAnswers);

@@ -62,16 +62,7 @@ public final class SocketWait {
 
     /** Returns when a datagram waits, after a wake-up, after that long, or for no reason. */
     public void await(long nanos) {
-        await(watched, nanos);
-    }
-
-    /** Like {@link #await}, but datagrams do not end it. */
-    public void awaitWakeUp(long nanos) {
-        await(1, nanos);
-    }
-
-    private void await(int count, long nanos) {
-        poll(count, nanos);
+        poll(watched, nanos);
         if (memory.buffer().getShort(WATCHED + HAPPENED) != 0) {
             var _ = READ.call(wakeUps, memory.address() + COUNT, Long.BYTES);
         }

@@ -10,7 +10,6 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -25,8 +24,6 @@ public final class UdpSocket implements AutoCloseable {
     private static final int SOCK_DGRAM_NONBLOCK_CLOEXEC = 2 | 0x800 | 0x80000;
     private static final int IPPROTO_IPV6 = 41;
     private static final int IPV6_V6ONLY = 26;
-    private static final int SIOCGSTAMPNS = 0x8907;
-    private static final long NANOS = 1_000_000_000;
 
     /** The offsets in struct sockaddr_in and sockaddr_in6, and the larger size. */
     private static final int PORT = 2;
@@ -35,17 +32,15 @@ public final class UdpSocket implements AutoCloseable {
     private static final int HOST_4_IN_6 = 20;
     private static final int SCOPE = 24;
     private static final int ADDRESS_BYTES = 28;
-    /** The memory holds an address, its length, a struct timespec and a datagram. */
+    /** The memory holds an address, its length and a datagram. */
     private static final int LENGTH = ADDRESS_BYTES;
-    private static final int ARRIVAL = LENGTH + Integer.BYTES;
-    private static final int DATAGRAM = ARRIVAL + 2 * Long.BYTES;
+    private static final int DATAGRAM = LENGTH + Integer.BYTES;
 
     private static final LibcFunction SOCKET = LibcFunction.named("socket");
     private static final LibcFunction SET_OPTION = LibcFunction.named("setsockopt");
     private static final LibcFunction BIND = LibcFunction.named("bind");
     private static final LibcFunction SEND = LibcFunction.named("sendto");
     private static final LibcFunction RECEIVE = LibcFunction.named("recvfrom");
-    private static final LibcFunction CONTROL = LibcFunction.named("ioctl");
     private static final LibcFunction CLOSE = LibcFunction.named("close");
 
     private final short family;
@@ -73,8 +68,6 @@ public final class UdpSocket implements AutoCloseable {
         boolean isVersion6 = local.getAddress() instanceof Inet6Address;
         var socket = new UdpSocket(isVersion6 ? AF_INET6 : AF_INET, longest);
         if (socket.bind(local)) {
-            // The first question makes the kernel note arrivals.
-            var _ = socket.waitedNanos();
             return socket;
         }
         socket.close();
@@ -117,16 +110,6 @@ public final class UdpSocket implements AutoCloseable {
         bytes.get(DATAGRAM, datagram.array(), 0, length);
         datagram.clear().limit(length);
         return Optional.of(new InetSocketAddress(sourceHost(), network.getChar(PORT)));
-    }
-
-    /** How long ago the last received datagram arrived, by the wall clock. Negative if that is unknown. */
-    public long waitedNanos() {
-        if (CONTROL.call(descriptor, SIOCGSTAMPNS, memory.address() + ARRIVAL) != 0) {
-            return -1;
-        }
-        var now = Instant.now();
-        return (now.getEpochSecond() - bytes.getLong(ARRIVAL)) * NANOS + now.getNano()
-                - bytes.getLong(ARRIVAL + Long.BYTES);
     }
 
     /** False if this socket cannot reach that kind of address. */

@@ -97,7 +97,7 @@ final class LeanStart {
         }
     }
 
-    static Object read(Object owner, String name) throws ReflectiveOperationException {
+    private static Object read(Object owner, String name) throws ReflectiveOperationException {
         return field(owner.getClass(), name).get(owner);
     }
 

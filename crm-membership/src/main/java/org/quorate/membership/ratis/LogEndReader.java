@@ -25,11 +25,6 @@ final class LogEndReader {
         }
     }
 
-    /** Cheaper by far, but it misses entries until one is on the disk. */
-    LogEnd readIfFlushed() {
-        return log.getFlushIndex() == known.index() ? known : read();
-    }
-
     /**
      * During a write, the end at the last reading.
      *

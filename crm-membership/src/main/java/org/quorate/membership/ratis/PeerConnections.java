@@ -48,7 +48,6 @@ final class PeerConnections implements RaftServerRpc {
     private final PeerRequests requests;
     private final Duration requestLimit;
     private final Map<RaftPeerId, GrpcClient> clients = new ConcurrentHashMap<>();
-    private final Quiescence quiescence = new Quiescence();
     private volatile @Nullable GrpcServer port;
 
     PeerConnections(RaftServer server, PeerTransport.Endpoint endpoint) {
@@ -62,10 +61,6 @@ final class PeerConnections implements RaftServerRpc {
 
     static PeerConnections of(RaftServer server) {
         return (PeerConnections) server.getServerRpc();
-    }
-
-    Quiescence quiescence() {
-        return quiescence;
     }
 
     @Override

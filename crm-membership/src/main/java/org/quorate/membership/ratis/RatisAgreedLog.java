@@ -39,7 +39,6 @@ public final class RatisAgreedLog implements LogControl {
     private final RaftServer server;
     private final RaftServer.Division division;
     private final LogEndReader end;
-    private final ElectionTimer timer;
     private final RatisStateMachine machine;
     private final Submitter submitter;
     private final RaftPeers peers;
@@ -58,7 +57,6 @@ public final class RatisAgreedLog implements LogControl {
         this.group = RaftGroupId.valueOf(marker.cluster());
         this.division = server.getDivision(group);
         this.end = new LogEndReader(division.getRaftLog());
-        this.timer = new ElectionTimer(division);
         this.peers = new RaftPeers(marker, server, division, client, adminCalls::getAndIncrement);
         this.leaderChanges = new LeaderChanges(marker, server, peers, client,
                 adminCalls::getAndIncrement);
@@ -196,25 +194,10 @@ public final class RatisAgreedLog implements LogControl {
     @Override
     public LogEnd logEnd() {
         try {
-            return connections.quiescence().isQuiet(System.nanoTime()) ? end.readIfFlushed() : end.read();
+            return end.read();
         } catch (IllegalStateException e) {
             machine.reportClosed(division.getInfo().getCurrentRole());
             return LogEnd.EMPTY;
-        }
-    }
-
-    @Override
-    public long quietTerm(NodeName to) {
-        return connections.quiescence().termFor(to, System.nanoTime());
-    }
-
-    @Override
-    public void heardQuietTerm(NodeName from, long term) {
-        long now = System.nanoTime();
-        if (timer.restart(term)) {
-            connections.quiescence().agree(from, term, now);
-        } else {
-            connections.quiescence().agreed(from, term, now);
         }
     }
 

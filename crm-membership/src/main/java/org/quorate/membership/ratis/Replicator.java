@@ -21,8 +21,6 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
-import org.quorate.membership.NodeName;
-import org.quorate.membership.setup.VoterMarker;
 
 /**
  * Sends the leader's log to one follower, on one thread. One batch is under way at a time, and only its reply
@@ -32,14 +30,9 @@ final class Replicator extends LogAppenderBase {
 
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(10);
     private static final long LONGEST_PAUSE_MS = 200;
-    /** A request after this long shows a broken connection, and keeps a firewall from forgetting it. */
-    private static final Duration LONGEST_QUIET = Duration.ofSeconds(10);
 
     private final AwaitForSignal signal = new KeptSignal("replicator");
     private final List<Sent> unanswered = new ArrayList<>();
-    private final Quiescence quiescence;
-    private final NodeName node;
-    private final long ledTerm;
     /** The batch or probe that the next one waits for. */
     private @Nullable Sent awaited;
     /** A follower that does not answer is probed with heartbeats, which cost less than batches. */
@@ -52,9 +45,6 @@ final class Replicator extends LogAppenderBase {
 
     Replicator(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
         super(server, state, follower);
-        quiescence = PeerConnections.of(server.getRaftServer()).quiescence();
-        ledTerm = server.getInfo().getCurrentTerm();
-        node = VoterMarker.nodeOf(follower.getId().toString());
     }
 
     /** After a lost signal, an entry would wait for the next heartbeat. */
@@ -78,7 +68,6 @@ final class Replicator extends LogAppenderBase {
         try {
             while (isRunning()) {
                 takeReplies();
-                offerQuiet();
                 if (getHeartbeatWaitTimeMs() <= 0) {
                     var _ = send(newAppendEntriesRequest(CallId.getAndIncrement(), true));
                 }
@@ -92,21 +81,7 @@ final class Replicator extends LogAppenderBase {
                 var _ = signal.await(waitNanos, TimeUnit.NANOSECONDS);
             }
         } finally {
-            quiescence.withdraw(node);
             unanswered.forEach(sent -> sent.reply().cancel(false));
-        }
-    }
-
-    /** The follower's agreement counts as the reply to a heartbeat, so that none becomes due. */
-    private void offerQuiet() {
-        var follower = getFollower();
-        boolean hasAll = isAnswering && unanswered.isEmpty()
-                && follower.getCommitIndex() + 1 == getRaftLog().getNextIndex();
-        if (!hasAll || follower.getLastRespondedAppendEntriesSendTime().elapsedTimeMs() >= LONGEST_QUIET
-                .toMillis()) {
-            quiescence.withdraw(node);
-        } else if (quiescence.offer(node, ledTerm, System.nanoTime())) {
-            follower.updateLastRpcResponseTime();
         }
     }
 

@@ -25,7 +25,6 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.Owner;
 import org.quorate.membership.Submission;
 import org.quorate.membership.TakeoverQuestion;
-import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.TestCluster.Node;
 
 /** Tests Ratis, heartbeats and lease rules together, with three real members on loopback. */
@@ -113,23 +112,6 @@ class ClusterTest {
 
         assertThat(cluster.running.values()).allMatch(ClusterTest::holdsLease);
         assertThat(cluster.node("n1").membership().log().appliedIndex()).isEqualTo(before);
-    }
-
-    /** A dozer never knows the answers of the present period. */
-    @Test
-    void idleMembersDozeUntilTheListenerDiesAndThenKeepEachOthersLeases() {
-        joinAll();
-        var idle = List.of(cluster.node("n2"), cluster.node("n3"));
-        idle.forEach(node -> submitWithRetries(() -> node, "idle " + node.name()));
-        var half = Timings.DEFAULT.heartbeatPeriod().dividedBy(2);
-        var often = await().atMost(TestCluster.LIMIT).pollInterval(Duration.ofMillis(10));
-
-        often.during(half.multipliedBy(6)).until(() -> idle.stream().allMatch(
-                node -> holdsLease(node) && node.membership().view().contactAge().compareTo(half) > 0));
-        cluster.crash(cluster.node("n1"));
-
-        often.until(() -> idle.stream().allMatch(
-                node -> holdsLease(node) && node.membership().view().contactAge().compareTo(half) < 0));
     }
 
     @Test

@@ -11,14 +11,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.Incarnation;
-import org.quorate.membership.Lineage;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.NodeStanding;
@@ -147,8 +145,7 @@ final class Roster implements AgreedState {
                                 words.group(1).equals("join") ? Standing.MEMBER : Standing.LOST));
             }
         }
-        var idle = nodes.keySet().stream().filter(node -> lines.contains("idle " + node)).toList();
-        return new Standings(index, nodes, list(), Timings.DEFAULT, new TreeSet<>(), Lineage.NONE, idle);
+        return new Standings(index, nodes, list(), Timings.DEFAULT);
     }
 
     private VoterList list() {

@@ -127,13 +127,13 @@ final class FakeHeartbeatPeer {
     long answers() {
         readAll();
         return received.stream()
-                .filter(frame -> frame.content() instanceof Frame.Core(var message, _, _, _)
+                .filter(frame -> frame.content() instanceof Frame.Core(var message, _, _)
                         && message instanceof Message.Answer)
                 .count();
     }
 
     static boolean answeredTo(Frame frame, long sentAt) {
-        return frame.content() instanceof Frame.Core(var message, _, _, _)
+        return frame.content() instanceof Frame.Core(var message, _, _)
                 && message instanceof Message.Answer answer
                 && answer.sentAt() == sentAt;
     }

@@ -22,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -57,11 +56,7 @@ class HeartbeatsTest {
     private FakeHeartbeatPeer peer = new FakeHeartbeatPeer();
 
     /** A fake log that fails the test on any request to change the leader. */
-    private record NoLog(Supplier<Leadership> known, AtomicLong quietTerm) implements LogControl {
-
-        NoLog(Supplier<Leadership> known) {
-            this(known, new AtomicLong());
-        }
+    private record NoLog(Supplier<Leadership> known) implements LogControl {
 
         @Override
         public void stand(NodeName silentLeader, long term) {
@@ -91,16 +86,6 @@ class HeartbeatsTest {
         @Override
         public LogEnd logEnd() {
             return LogEnd.EMPTY;
-        }
-
-        @Override
-        public long quietTerm(NodeName to) {
-            return quietTerm.get();
-        }
-
-        @Override
-        public void heardQuietTerm(NodeName from, long term) {
-            quietTerm.set(term);
         }
     }
 
@@ -148,21 +133,6 @@ class HeartbeatsTest {
         peer.send(peer.renew());
 
         await().atMost(LIMIT).until(() -> peer.answers() > before);
-    }
-
-    @Test
-    void aRenewCarriesTheQuietTermFromLogToLog() {
-        peer.introduce();
-        var renew = new Message.Renew(new Incarnation(3), 1, 0, Message.Hearing.TWO_WAY);
-
-        peer.send(peer.seal(peer.wire, new Frame.Core(renew, ReplicaTrailer.NONE, EpochTrailer.NONE, 17),
-                Instant.now()));
-
-        await().atMost(LIMIT).until(() -> {
-            peer.readAll();
-            return peer.received.stream()
-                    .anyMatch(frame -> frame.content() instanceof Frame.Core core && core.quietTerm() == 17);
-        });
     }
 
     /** The report may come long after the start, from a node that was down at the time. */

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.membership.Incarnation;
+import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 import org.quorate.membership.Standing;
@@ -44,11 +45,6 @@ class WireTest {
         return new Frame.Core(message, new ReplicaTrailer(2, 3, 4711));
     }
 
-    private static Frame.Content quiet(EpochTrailer epochs) {
-        return new Frame.Core(new Message.Renew(new Incarnation(9), 1, 2, Message.Hearing.TWO_WAY),
-                new ReplicaTrailer(2, 3, 4711), epochs, 17);
-    }
-
     static Stream<Frame.Content> contents() {
         return Stream.of(new Frame.Challenge(-3), new Frame.Echo(4),
                 new Frame.Objection("two nodes, one näme"),
@@ -60,7 +56,6 @@ class WireTest {
                         new Message.Answer(new Incarnation(9), 1, Standing.LOST, 7, 3, List.of())),
                 core(
                         new Message.Answer(new Incarnation(9), 1, Standing.UNKNOWN, -1, 3, List.of())),
-                quiet(EpochTrailer.NONE), quiet(new EpochTrailer(5, 6, 0)),
                 core(new Message.SilenceAsk(3, OWNER)),
                 core(new Message.SilenceTell(3, 500, new LogEnd(2, 9))),
                 core(new Message.TakeoverAsk(8, List.of(OWNER, new Owner(N2, new Incarnation(1))))),
@@ -112,6 +107,20 @@ class WireTest {
         var read = Contents.read(buffer.flip().limit(buffer.limit() - ReplicaTrailer.BYTES));
 
         assertThat(read).isEqualTo(new Frame.Core(message, ReplicaTrailer.NONE));
+    }
+
+    /** Release 6f8bfb2c may append a Raft term, which is no trailer. */
+    @ParameterizedTest
+    @ValueSource(longs = {Lineage.FIRST, 5})
+    void eightMoreBytesAfterARenewAreIgnored(long epoch) {
+        var renew = new Frame.Core(new Message.Renew(new Incarnation(9), 1, 2, Message.Hearing.TWO_WAY),
+                new ReplicaTrailer(2, 3, 4711), new EpochTrailer(epoch, 0, 0));
+        var buffer = ByteBuffer.allocate(Wire.LONGEST);
+        Contents.write(renew, buffer);
+
+        var read = Contents.read(buffer.putLong(17).flip());
+
+        assertThat(read).isEqualTo(renew);
     }
 
     @Test

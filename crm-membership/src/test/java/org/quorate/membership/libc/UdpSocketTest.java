@@ -3,7 +3,6 @@ package org.quorate.membership.libc;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.BindException;
@@ -61,26 +60,6 @@ class UdpSocketTest {
 
             assertThat(new String(answer.getData(), 0, answer.getLength(), US_ASCII)).isEqualTo("yes");
             assertThat(answer.getSocketAddress()).isEqualTo(reached);
-        }
-    }
-
-    /** The kernel begins to note arrivals a moment after it was asked to. */
-    @Test
-    void aDatagramEndsNoDozeAndKnowsHowLongItHasWaited() throws IOException {
-        var local = free("127.0.0.1");
-        long doze = Duration.ofMillis(20).toNanos();
-        try (var socket = UdpSocket.bind(local, LONGEST); var peer = new DatagramSocket(free("127.0.0.1"))) {
-            var wait = SocketWait.on(List.of(socket));
-            await().untilAsserted(() -> {
-                long began = System.nanoTime();
-                send(peer, "hello", local);
-                wait.awaitWakeUp(doze);
-
-                assertThat(socket.receive(incoming)).isPresent();
-                assertThat(socket.waitedNanos()).isBetween(doze, System.nanoTime() - began);
-            });
-            wait.wakeUp();
-            wait.awaitWakeUp(FOR_EVER);
         }
     }
 

@@ -31,7 +31,7 @@ class LogEndReaderTest {
                         .isEqualTo(new LogEnd(1, 0));
             }
 
-            assertThat(reader.readIfFlushed()).isEqualTo(new LogEnd(1, 1));
+            assertThat(reader.read()).isEqualTo(new LogEnd(1, 1));
         }
     }
 

@@ -32,14 +32,12 @@ import org.quorate.membership.FreePorts;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.grpc.GrpcServer;
-import org.quorate.membership.heartbeat.LogControl;
 import org.quorate.membership.setup.VoterMarker;
 
 /** A real leader, and a follower that votes for it and answers each batch as the test says. */
 class ReplicatorTest {
 
     private static final NodeName LEADER = new NodeName("leader");
-    private static final NodeName FOLLOWER = new NodeName("follower");
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private final RaftGroupId group = RaftGroupId.randomId();
@@ -52,8 +50,7 @@ class ReplicatorTest {
     private record Batch(AppendEntriesRequestProto request, CompletableFuture<byte[]> reply) {
 
         void acknowledge(long index) {
-            reply.complete(AppendEntriesReplyProto.newBuilder().setMatchIndex(index)
-                    .setFollowerCommit(request.getLeaderCommit()).build().toByteArray());
+            reply.complete(AppendEntriesReplyProto.newBuilder().setMatchIndex(index).build().toByteArray());
         }
     }
 
@@ -62,7 +59,7 @@ class ReplicatorTest {
         var address = FreePorts.next();
         follower = GrpcServer.listen(address, Optional.empty(), _ -> this::reply);
         var settings = new LogSettings(LEADER,
-                new TreeMap<>(Map.of(LEADER, FreePorts.next(), FOLLOWER, address)), data,
+                new TreeMap<>(Map.of(LEADER, FreePorts.next(), new NodeName("follower"), address)), data,
                 Timings.DEFAULT);
         var marker = new VoterMarker(group.getUuid(), LEADER, 1, VoterMarker.Log.NEVER_STARTED);
         var endpoint = new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
@@ -111,28 +108,6 @@ class ReplicatorTest {
                         .build().toByteArray());
         await().atMost(LIMIT).until(() -> leader.getInfo().getCurrentTerm() >= 100);
         assertThat(leader.getRaftLog().getLastCommittedIndex()).isNegative();
-    }
-
-    @Test
-    void aFollowerThatHasAllAndAgreesGetsNoHeartbeatsAndKeepsItsLeader() {
-        var quiescence = PeerConnections.of(server).quiescence();
-        var first = nextBatch();
-        long term = first.request().getLeaderTerm();
-        quiescence.agreed(FOLLOWER, term, System.nanoTime() + LIMIT.toNanos());
-        assertThat(quiescence.termFor(FOLLOWER, System.nanoTime())).isEqualTo(LogControl.NOT_QUIET);
-
-        first.acknowledge(0);
-
-        await().atMost(LIMIT).until(() -> {
-            Optional.ofNullable(batches.poll()).ifPresent(next -> next
-                    .acknowledge(next.request().getEntriesList().getLast().getIndex()));
-            return quiescence.termFor(FOLLOWER, System.nanoTime()) == term;
-        });
-        int sent = heartbeats.get();
-        await().during(Timings.RAFT_ELECTION_AT_MOST).atMost(LIMIT)
-                .until(() -> heartbeats.get() == sent && leader.getInfo().isLeader());
-        quiescence.agreed(FOLLOWER, term, System.nanoTime());
-        await().atMost(LIMIT).until(() -> heartbeats.get() >= sent + 2);
     }
 
     private Batch nextBatch() {
