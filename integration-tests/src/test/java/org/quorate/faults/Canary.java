@@ -5,8 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
 import org.quorate.crmsh.lab.LabNode;
 
@@ -44,7 +43,7 @@ final class Canary {
         var disk = anyNode.disk();
         return new String[]{"configure", "primitive", NAME, "ocf:quorate:anything", "params",
                 "binfile=/usr/bin/perl", "cmdline_options=" + disk.resolve(SCRIPT) + " "
-                        + disk.resolve(TRACE),
+                        + disk.resolve(TRACE) + " " + NAME + " 3",
                 "op", "monitor", "interval=500ms", "meta", "migration-threshold=1000000"};
     }
 
@@ -52,32 +51,13 @@ final class Canary {
         return node.seenFromHere(node.disk().resolve(TRACE));
     }
 
-    /** The periods in which the canary ran on a node, one per process. */
+    /** The periods in which the canary ran on a node. A pause of over 2 s ends one. */
     static List<Running> runs(LabNode node) throws IOException {
-        if (!Files.exists(trace(node))) {
-            return List.of();
-        }
-        var byPid = new LinkedHashMap<Long, Running>();
-        var runs = new ArrayList<Running>();
-        for (var line : Files.readAllLines(trace(node))) {
-            var words = line.split(" ", -1);
-            if (words.length != 2 || words[1].isEmpty()) {
-                continue; // the last line of a process that was killed while it wrote
-            }
-            long pid = Long.parseLong(words[0]);
-            long at = Long.parseLong(words[1]);
-            var before = byPid.get(pid);
-            // Pids are reused after a node restart, so a long gap means a new process.
-            if (before != null && at - before.until() > REUSED) {
-                runs.add(before);
-                before = null;
-            }
-            byPid.put(pid, new Running(node.name(), pid, before == null ? at : before.from(), at));
-        }
-        runs.addAll(byPid.values());
-        return runs;
+        return Files.exists(trace(node))
+                ? Running.of(Sign.read(Files.readString(trace(node))), PAUSED)
+                : List.of();
     }
 
-    /** In microseconds. Longer than any process stall in these tests, shorter than a node's downtime. */
-    private static final long REUSED = 2_000_000;
+    /** Longer than any process stall in these tests. */
+    private static final Duration PAUSED = Duration.ofSeconds(2);
 }

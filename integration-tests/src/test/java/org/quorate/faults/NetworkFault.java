@@ -1,8 +1,11 @@
 package org.quorate.faults;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.NamespaceLab;
 
 /** A fault of a node's network link. */
 sealed interface NetworkFault extends Fault {
@@ -21,76 +24,108 @@ sealed interface NetworkFault extends Fault {
         }
     }
 
-    /** The node can send packets but receives none. */
-    record Deaf() implements NetworkFault {
+    /**
+     * The switch drops some IP packets. Each such fault has its own table of nftables, so faults can overlap,
+     * and they outlast a power loss.
+     */
+    sealed interface Dropping extends NetworkFault {
+
+        /** What is dropped, as expressions of nftables. {@code port} is the victim's port at the switch. */
+        List<String> matches(ClusterUnderTest test, LabNode victim, String port);
 
         @Override
-        public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
-            for (var other : Fault.others(test, victim)) {
-                other.cutTowards(victim);
-            }
+        default void strike(ClusterUnderTest test, LabNode victim) throws IOException {
+            var rules = matches(test, victim, "to-" + victim.name()).stream()
+                    .map(match -> "ether type != arp " + match + " drop;").collect(Collectors.joining(" "));
+            ((NamespaceLab) test.lab()).runInHolder("echo 'table bridge " + table(victim)
+                    + " { chain lost { type filter hook forward priority 0; " + rules + " }; }' | nft -f -");
         }
 
         @Override
-        public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            for (var other : Fault.others(test, victim)) {
-                other.healTowards(victim);
-            }
+        default void heal(ClusterUnderTest test, LabNode victim) throws IOException {
+            ((NamespaceLab) test.lab()).runInHolder("nft delete table bridge " + table(victim));
+        }
+
+        private String table(LabNode victim) {
+            return getClass().getSimpleName() + "_" + victim.name();
+        }
+
+        private static List<String> bothWays(String port, String match) {
+            return List.of("iifname " + port + " " + match, "oifname " + port + " " + match);
+        }
+    }
+
+    /** No packet passes the switch, whoever the victim is. */
+    record Blackout() implements Dropping {
+
+        @Override
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return List.of("");
+        }
+    }
+
+    /** The node neither sends nor receives, although its link has a carrier. */
+    record Silenced() implements Dropping {
+
+        @Override
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return Dropping.bothWays(port, "");
+        }
+    }
+
+    /** The node can send packets but receives none. */
+    record Deaf() implements Dropping {
+
+        @Override
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return List.of("oifname " + port);
         }
     }
 
     /** The node receives packets but cannot send any. */
-    record Mute() implements NetworkFault {
+    record Mute() implements Dropping {
 
         @Override
-        public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
-            for (var other : Fault.others(test, victim)) {
-                victim.cutTowards(other);
-            }
-        }
-
-        @Override
-        public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            for (var other : test.lab().nodes()) {
-                if (!other.equals(victim)) {
-                    victim.healTowards(other);
-                }
-            }
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return List.of("iifname " + port);
         }
     }
 
-    /** The link between the node and one other node is cut. Both still reach the third. */
-    record OneLinkCut() implements NetworkFault {
+    /** The link between the node and the next one of the lab is cut. Both still reach the third. */
+    record OneLinkCut() implements Dropping {
 
         @Override
-        public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
-            var other = Fault.others(test, victim).getFirst();
-            victim.cutTowards(other);
-            other.cutTowards(victim);
-        }
-
-        /** Heals every link of the node, because other nodes may be alive now than at the cut. */
-        @Override
-        public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            new Mute().heal(test, victim);
-            new Deaf().heal(test, victim);
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            var nodes = test.lab().nodes();
+            var other = "to-" + nodes.get((nodes.indexOf(victim) + 1) % nodes.size()).name();
+            return List.of("iifname " + port + " oifname " + other, "iifname " + other + " oifname " + port);
         }
     }
 
-    /** This percentage of incoming packets is lost. */
-    record Lossy(int percent) implements NetworkFault {
+    /** A firewall drops the node's TCP, so its heartbeats pass and its log does not. */
+    record TcpCut() implements Dropping {
 
         @Override
-        public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
-            Fault.sh(victim, "nft add table inet faults"
-                    + " && nft add chain inet faults input '{ type filter hook input priority 0; }'"
-                    + " && nft add rule inet faults input iifname eth0 numgen random mod 100 '<' " + percent
-                    + " drop");
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return Dropping.bothWays(port, "meta l4proto tcp");
         }
+    }
+
+    /** The node's packets of more than 576 bytes are lost, as on a path with a wrong MTU. */
+    record LargePacketsCut() implements Dropping {
 
         @Override
-        public void heal(ClusterUnderTest test, LabNode victim) throws IOException {
-            Fault.sh(victim, "nft delete table inet faults");
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return Dropping.bothWays(port, "meta length > 576");
+        }
+    }
+
+    /** This percentage of the node's packets is lost, in each direction. */
+    record Lossy(int percent) implements Dropping {
+
+        @Override
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return Dropping.bothWays(port, "numgen random mod 100 < " + percent);
         }
     }
 

@@ -12,32 +12,35 @@ class RunningTest {
     @Test
     void consecutiveRunsDoNotOverlap() {
         assertThat(Running.overlaps(
-                List.of(new Running("n2", 7, 201, 300), new Running("n1", 5, 100, 200)))).isEmpty();
+                List.of(new Running("n2", "web", 201, 300), new Running("n1", "web", 100, 200)))).isEmpty();
     }
 
     @Test
     void overlappingRunsAreDetected() {
         assertThat(Running.overlaps(
-                List.of(new Running("n2", 7, 150, 300), new Running("n1", 5, 100, 200)))).singleElement()
+                List.of(new Running("n2", "web", 150, 300), new Running("n1", "web", 100, 200))))
+                .singleElement()
                 .asString().contains("n1", "n2", "for 50 us");
     }
 
     @Test
     void nestedRunsAreDetected() {
-        assertThat(Running.overlaps(List.of(new Running("n1", 5, 100, 900), new Running("n2", 7, 150, 160),
-                new Running("n3", 8, 500, 600)))).hasSize(2);
+        assertThat(Running
+                .overlaps(List.of(new Running("n1", "web", 100, 900), new Running("n2", "web", 150, 160),
+                        new Running("n3", "web", 500, 600))))
+                .hasSize(2);
     }
 
     @Test
     void overlappingRunsOnOneNodeAreDetected() {
         assertThat(Running.overlaps(
-                List.of(new Running("n1", 5, 100, 200), new Running("n1", 6, 180, 190)))).hasSize(1);
+                List.of(new Running("n1", "web", 100, 200), new Running("n1", "web", 180, 190)))).hasSize(1);
     }
 
     @Test
     void theOutageIsTheLongestGapBeforeALaterRun() {
-        var all = List.of(new Running("n1", 5, 0, 1_000), new Running("n2", 7, 3_000, 9_000),
-                new Running("n1", 8, 19_000, 20_000), new Running("n1", 9, 21_000, 30_000));
+        var all = List.of(new Running("n1", "web", 0, 1_000), new Running("n2", "web", 3_000, 9_000),
+                new Running("n1", "web", 19_000, 20_000), new Running("n1", "web", 21_000, 30_000));
 
         assertThat(Running.silence(all, 9_500)).hasValue(Duration.ofMillis(10));
         assertThat(Running.silence(all, 20_500)).hasValue(Duration.ofMillis(1));

@@ -1,12 +1,30 @@
-# Says every few milliseconds that it runs: process id and CLOCK_MONOTONIC in microseconds, a line each.
-# The clock is one for all nodes of a laboratory.
+# A service that only says that it runs: FILE RESOURCE TICK-MS [PLAIN|WORKERS|LOGIN]
+# At each tick it appends "NODE RESOURCE BORN NOW" to the file. The times are microseconds of CLOCK_MONOTONIC,
+# which is one for all nodes of a laboratory. BORN tells one start of the resource from another.
+# With WORKERS it keeps forking children that write too. With LOGIN it runs behind su, as another user.
 use strict;
 use warnings;
 use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
 
-my ($file) = @ARGV;
-open(my $out, '>>', $file) or die "cannot append to $file: $!";
-while (1) {
-    syswrite($out, sprintf("%d %.0f\n", $$, clock_gettime(CLOCK_MONOTONIC) * 1e6)) or die "cannot write: $!";
-    select(undef, undef, undef, 0.003);
+my ($file, $resource, $tick, $manner) = (@ARGV, 'PLAIN');
+if ($manner eq 'LOGIN') {
+    # PAM moves a login to a cgroup of its own, where systemd runs.
+    mkdir '/sys/fs/cgroup/session';
+    if (open(my $group, '>', '/sys/fs/cgroup/session/cgroup.procs')) { syswrite($group, "$$\n") }
+    exec 'su', '--login', '--shell=/bin/sh', "--command=exec perl $0 $file $resource $tick", 'nobody';
 }
+open(my $name, '<', '/proc/sys/kernel/hostname') or die "no host name: $!";
+chomp(my $node = <$name>);
+open(my $out, '>>', $file) or die "cannot append to $file: $!";
+my $born = now();
+$SIG{CHLD} = 'IGNORE';
+while (1) {
+    my $is_worker = $manner eq 'WORKERS' && !(fork // die "cannot fork: $!");
+    for (0 .. 500 / $tick) {
+        syswrite($out, "$node $resource $born " . now() . "\n") or die "cannot write: $!";
+        select(undef, undef, undef, $tick / 1000);
+    }
+    exit 0 if $is_worker;
+}
+
+sub now { return sprintf('%.0f', clock_gettime(CLOCK_MONOTONIC) * 1e6) }

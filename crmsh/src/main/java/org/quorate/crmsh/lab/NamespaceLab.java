@@ -141,6 +141,19 @@ public final class NamespaceLab implements Lab {
         atSwitch("link set switch up");
     }
 
+    /**
+     * Runs a shell script that must succeed, outside all nodes. It sees the switch, whose port for node N is
+     * {@code to-N}, and the memory disk of N at {@code /run/lab/N}. What it does there survives a power loss.
+     */
+    public void runInHolder(String script) throws IOException {
+        Commands.require(holder.enter(isRoot(), List.of("sh", "-ec", script)), STEP);
+    }
+
+    /** Translates a path inside the holder for this JVM. */
+    public Path seenFromHere(Path inside) {
+        return holder.seenFromHere(inside);
+    }
+
     /** Runs a batch of {@code ip} commands in the bridge's namespace. */
     void atSwitch(String... commands) throws IOException {
         var words = holder.enter(isRoot(), List.of("--net"),

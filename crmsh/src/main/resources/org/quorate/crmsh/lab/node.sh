@@ -3,7 +3,7 @@
 set -e
 # Use the system call: in a user namespace, the file in /proc belongs to the host's root.
 hostname "$1" 2>/dev/null || perl -e 'exit !(syscall(+(`uname -m` =~ /^x86/ ? 170 : 161), $ARGV[0], length $ARGV[0]) == 0)' "$1"
-mount --bind "$2" /mnt
+mount --rbind "$2" /mnt
 cd /run/shared
 # Hide the host's sockets, cgroups and watchdog from the node.
 mount -t tmpfs -o size=64m,mode=755 run /run

@@ -1,0 +1,36 @@
+package org.quorate.faults;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * What the operator does during a round.
+ *
+ * @param target a resource for a move or a deletion, and otherwise a node
+ * @param at from the beginning of the storm
+ */
+record Chore(Kind kind, String target, Duration at) {
+
+    enum Kind {
+        NOTHING, MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, ROTATE_KEYS, JOIN, UPGRADE
+    }
+
+    /** The machine that joins as an arbiter: the lab's client. */
+    static final String NEWCOMER = "client";
+
+    boolean restarts(String node) {
+        return kind == Kind.UPGRADE || is(Kind.RESTART, node);
+    }
+
+    boolean is(Kind wanted, String whom) {
+        return kind == wanted && target.equals(whom);
+    }
+
+    @Override
+    public String toString() {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + switch (kind) {
+            case MOVE, STANDBY, MAINTENANCE, RESTART, DELETE -> " " + target;
+            case NOTHING, ROTATE_KEYS, JOIN, UPGRADE -> "";
+        };
+    }
+}

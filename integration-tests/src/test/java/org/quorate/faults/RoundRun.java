@@ -1,0 +1,222 @@
+package org.quorate.faults;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.faults.RoundRecord.Period;
+import org.quorate.faults.RoundRecord.Struck;
+import org.quorate.faults.RoundResult.Line;
+
+/** Plays one round on a new cluster, and hands what was seen to the judges. */
+final class RoundRun {
+
+    private static final Duration CALL = Duration.ofSeconds(5);
+    private static final Duration LOOK = Duration.ofMillis(500);
+    private static final Pattern SETTLED = Pattern.compile("\"settled\": ?true");
+    private static final Pattern ABSENT = Pattern.compile("\"presence\": ?\"(?!member)");
+
+    private final StormRound round;
+    private final StormCluster cluster;
+    private final StormOperator operator;
+    private final List<Line> lines = new CopyOnWriteArrayList<>();
+    private final List<Struck> blows = new CopyOnWriteArrayList<>();
+    private volatile Period chore = new Period(RoundRecord.NEVER, RoundRecord.NEVER);
+
+    private RoundRun(StormRound round, StormCluster cluster) {
+        this.round = round;
+        this.cluster = cluster;
+        operator = new StormOperator(cluster, round, this::tell);
+    }
+
+    /** Plays a round on the product as it is. */
+    static RoundResult play(StormRound round) throws IOException, InterruptedException {
+        return play(round, _ -> {}, "", HealingJudge.limit(round));
+    }
+
+    /**
+     * Plays a round. A failed one leaves its traces and logs in {@link RoundResult#folder}.
+     *
+     * @param plant changes the product on each node before it boots
+     * @param planted more lines of configuration, of which the judges know nothing
+     * @param healing how long the third judge waits
+     */
+    static RoundResult play(StormRound round, ClusterUnderTest.Preparation plant, String planted,
+            Duration healing) throws IOException, InterruptedException {
+        try (var cluster = new StormCluster(round, plant)) {
+            cluster.switchOn();
+            var result = new RoundRun(round, cluster).play(planted, healing);
+            if (!result.hasPassed()) {
+                cluster.keep(result.folder());
+                Files.writeString(result.folder().resolve("story.txt"), result.story());
+            }
+            return result;
+        }
+    }
+
+    private RoundResult play(String planted, Duration healing) throws IOException, InterruptedException {
+        var unhealed = configure(planted);
+        long begun = Micros.now();
+        long calm = begun;
+        if (unhealed.isEmpty()) {
+            storm();
+            calm = Micros.now();
+            tell("the faults are over");
+            unhealed = await(healing, this::recover);
+        }
+        var storm = new Period(begun, Micros.now());
+        var seen = new RoundRecord(round, storm, List.copyOf(blows), chore, cluster.shots(),
+                RoundRecord.DaemonRun.read(read("daemons")), RoundRecord.Heartbeat.read(read("wire")),
+                Sign.read(read("signs")));
+        if (!read("wire.log").isEmpty() || seen.wire().isEmpty()) {
+            throw new IOException("the tap of the switch has failed: " + read("wire.log"));
+        }
+        return new RoundResult(seen, lines, unhealed, storm.until() - calm);
+    }
+
+    private String read(String trace) throws IOException {
+        return Files.readString(cluster.file(trace));
+    }
+
+    /** Loads the resources and waits until they run. Returns what is wrong if they do not. */
+    private List<String> configure(String planted) throws IOException {
+        var text = new StringBuilder("rsc_defaults resource-stickiness=1000\n" + planted);
+        if (round.machine().has(StormMachine.Trait.NO_REAL_TIME)) {
+            text.append("property failure-detection=2s\n");
+        }
+        if (round.shape().hasFenceDevice()) {
+            text.append("primitive power stonith:fence_lab params pcmk_host_list=")
+                    .append(String.join(",", round.shape().dataNodes())).append('\n');
+        }
+        // Together the services wake about 2,000 times a second at most.
+        int tickMs = Math.max(5, round.machine().resources() / 2);
+        round.services().forEach(service -> text.append(service.definition(StormCluster.FOLDER, tickMs)));
+        Files.writeString(cluster.file("storm.crm"), text);
+        var limit = HealingJudge.limit(round);
+        var wrong = await(limit, this::unsettled);
+        if (wrong.isEmpty()) {
+            var said = cluster.type(cluster.lab().node("n2"), limit,
+                    List.of("crm", "-F", "configure", "load", "update", StormCluster.FOLDER + "/storm.crm"));
+            wrong = said.succeeded() ? await(limit, () -> unhealthy(all())) : List.of(said.text());
+        }
+        return wrong.stream().map(each -> "before any fault, " + each).toList();
+    }
+
+    /** Returns when the faults are over, and the operator's commands have ended. */
+    private void storm() throws IOException, InterruptedException {
+        var strikers = round.blows().stream().map(blow -> new Striker(cluster, blow)).toList();
+        for (var striker : strikers) {
+            striker.prepare();
+        }
+        try (var threads = Executors.newCachedThreadPool()) {
+            var faults = new ArrayList<Future<?>>();
+            for (int i = 0; i < strikers.size(); i++) {
+                var striker = strikers.get(i);
+                faults.add(threads
+                        .submit(after(round.blows().get(i).at(), () -> blows.addAll(striker.strike()))));
+            }
+            var work = threads.submit(after(round.chore().at(), this::doChore));
+            // A bad disk and a cut of the log show only when something is written.
+            while (!faults.stream().allMatch(Future::isDone)) {
+                commit(cluster.lab().node("n2"), Duration.ofSeconds(1));
+                Lasting.atLeast(LOOK);
+            }
+            for (var fault : faults) {
+                fault.get();
+            }
+            work.get();
+        } catch (ExecutionException e) {
+            throw new IOException("the storm itself has failed in " + round, e.getCause());
+        }
+    }
+
+    private boolean doChore() throws IOException {
+        chore = new Period(Micros.now(), RoundRecord.NEVER);
+        tell("the operator begins: " + round.chore());
+        if (operator.work()) {
+            chore = new Period(chore.from(), Micros.now());
+        }
+        return true;
+    }
+
+    private static Callable<Boolean> after(Duration delay, Callable<Boolean> work) {
+        return () -> {
+            Lasting.atLeast(delay);
+            return work.call();
+        };
+    }
+
+    private List<String> recover() throws IOException {
+        operator.followAdvice();
+        var wrong = new ArrayList<String>();
+        cluster.machines().stream().filter(node -> !commit(node, CALL))
+                .forEach(node -> wrong.add(node.name() + " commits nothing"));
+        if (wrong.isEmpty() && !operator.finish()) {
+            wrong.add("the operator cannot finish: " + round.chore());
+        }
+        wrong.addAll(
+                unhealthy(
+                        all().stream().filter(name -> !round.chore().is(Chore.Kind.DELETE, name)).toList()));
+        return wrong;
+    }
+
+    private List<String> all() {
+        return round.services().stream().map(StormService::name).toList();
+    }
+
+    private List<String> unhealthy(List<String> wanted) throws IOException {
+        var wrong = new ArrayList<>(unsettled());
+        wrong.addAll(HealingJudge.objections(wanted, cluster.signsSince(Micros.now() - NoHarmJudge.GONE)));
+        return wrong;
+    }
+
+    /**
+     * The product's own word never ends a round. But while it still plans something, the judges keep looking.
+     */
+    private List<String> unsettled() {
+        for (var node : cluster.machines()) {
+            var status = cluster.call(node, CALL, "/v1/status").text();
+            if (!SETTLED.matcher(status).find() || ABSENT.matcher(status).find()) {
+                return List.of(node.name() + " does not see a settled cluster with all nodes");
+            }
+        }
+        return List.of();
+    }
+
+    private boolean commit(LabNode node, Duration limit) {
+        return cluster
+                .call(node, limit, "/v1/edit", "--data", "{\"edits\": [{\"edit\": \"set-node-attribute\", "
+                        + "\"node\": \"n1\", \"name\": \"written\", \"value\": \"" + Micros.now() + "\"}]}")
+                .succeeded();
+    }
+
+    @FunctionalInterface
+    private interface Inspection {
+
+        List<String> objections() throws IOException;
+    }
+
+    /** Looks until nothing is wrong, or the time is over. Returns what was wrong at the last look. */
+    private static List<String> await(Duration limit, Inspection inspection) throws IOException {
+        long end = Micros.now() + Micros.of(limit);
+        var wrong = inspection.objections();
+        while (!wrong.isEmpty() && Micros.now() < end) {
+            Lasting.atLeast(LOOK);
+            wrong = inspection.objections();
+        }
+        return wrong;
+    }
+
+    private void tell(String what) {
+        lines.add(new Line(Micros.now(), what));
+    }
+}

@@ -1,0 +1,45 @@
+package org.quorate.faults;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * What the nodes of a round are like, from their boot on.
+ *
+ * @param crowd the number of idle processes on n1, which serves most resources
+ */
+record StormMachine(int crowd, int resources, List<Trait> traits) {
+
+    enum Trait {
+        /** Two endless loops for each core. */
+        BUSY,
+        /** n1's daemon loses the pages of the JVM's files once a second. */
+        EVICTING,
+        /** Each sync of a log takes {@link StormMachine#SLOW_SYNC} longer. */
+        SLOW_DISK, NO_REAL_TIME, NO_CGROUP
+    }
+
+    static final Duration SLOW_SYNC = Duration.ofMillis(100);
+
+    StormMachine {
+        traits = List.copyOf(traits);
+    }
+
+    boolean has(Trait trait) {
+        return traits.contains(trait);
+    }
+
+    /** The failure-detection in microseconds: the default, or what docs/timing.md asks for. */
+    long detection() {
+        return has(Trait.NO_REAL_TIME) ? 2 * Micros.SECOND : Micros.SECOND / 2;
+    }
+
+    @Override
+    public String toString() {
+        return resources + " resources, " + crowd + " other processes" + traits.stream()
+                .map(trait -> ", " + trait.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,179 @@
+package org.quorate.faults;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.Output;
+
+/**
+ * The human of a round. During the storm it does its chore, and a command may fail. Afterwards it finishes
+ * the chore, and types only what the product has told it to.
+ */
+final class StormOperator {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration LOOK = Duration.ofMillis(200);
+    private static final Pattern REJOIN = Pattern.compile("quorated rejoin --number \\d+");
+    private static final Pattern SET_UP = Pattern.compile("quorated setup --join .*");
+    private static final Pattern SETTLED = Pattern.compile("\"settled\": ?true");
+
+    private final StormCluster cluster;
+    private final StormRound round;
+    private final Chore chore;
+    private final Consumer<String> story;
+    private volatile boolean isFinished;
+    private Optional<String> setUp = Optional.empty();
+    private Optional<String> rejoin = Optional.empty();
+    private boolean hasRejoined;
+
+    StormOperator(StormCluster cluster, StormRound round, Consumer<String> story) {
+        this.cluster = cluster;
+        this.round = round;
+        this.chore = round.chore();
+        this.story = story;
+    }
+
+    /** Does the chore once. Returns whether the cluster has confirmed all of it, and nothing is to undo. */
+    boolean work() throws IOException {
+        isFinished = switch (chore.kind()) {
+            case NOTHING -> true;
+            case MOVE -> crm("resource", "move", chore.target()).succeeded();
+            case DELETE -> crm("-F", "configure", "delete", chore.target()).succeeded();
+            case ROTATE_KEYS -> crm("cluster", "rotate-keys").succeeded();
+            case STANDBY, MAINTENANCE -> {
+                crm("node", chore.kind() == Chore.Kind.STANDBY ? "standby" : "maintenance", chore.target());
+                yield false;
+            }
+            case RESTART -> restart(cluster.lab().node(chore.target()));
+            case UPGRADE -> cluster.lab().nodes().stream().allMatch(this::restart);
+            case JOIN -> join();
+        };
+        return isFinished;
+    }
+
+    /**
+     * Ends a standby or maintenance, and repeats what the storm has interrupted. Returns whether all is done.
+     */
+    boolean finish() throws IOException {
+        isFinished = isFinished || switch (chore.kind()) {
+            case NOTHING, MOVE, RESTART, UPGRADE, ROTATE_KEYS -> true;
+            case STANDBY -> crm("node", "online", chore.target()).succeeded();
+            case MAINTENANCE -> crm("node", "ready", chore.target()).succeeded();
+            case DELETE -> work() || isDeleted();
+            case JOIN -> join();
+        };
+        return isFinished;
+    }
+
+    private boolean isDeleted() {
+        var cib = cluster.call(desk(), PATIENCE, "/v1/cib");
+        return cib.succeeded() && !cib.text().contains("\"" + chore.target() + "-home\"");
+    }
+
+    /** The call that {@code crm cluster restart} makes. The supervisor starts the new daemon. */
+    private boolean restart(LabNode node) {
+        var said = cluster.call(node, PATIENCE, "/v1/cluster/restart", "--data", "{\"wait\": \"15s\"}");
+        tell(node, "restart", said);
+        long end = Micros.now() + Micros.of(PATIENCE);
+        while (said.succeeded() && Micros.now() < end) {
+            Lasting.atLeast(LOOK);
+            var status = cluster.call(node, PATIENCE, "/v1/status").text();
+            if (SETTLED.matcher(status).find() && !status.contains("restarting")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Adds an arbiter with the commands that {@code crm cluster add} prints. */
+    private boolean join() throws IOException {
+        var newcomer = cluster.lab().client();
+        if (setUp.isEmpty()) {
+            var said = crm("cluster", "add", Chore.NEWCOMER, "arbiter", newcomer.address() + ":7480",
+                    newcomer.address() + ":7481").text();
+            // An answer that was lost may have added it.
+            setUp = said.contains("already")
+                    ? Optional.of("quorated setup --join " + Chore.NEWCOMER + " --number 1 --out DIR arbiter "
+                            + newcomer.address() + ":7480 " + newcomer.address() + ":7481")
+                    : find(SET_UP, said);
+        }
+        if (setUp.isEmpty()) {
+            return false;
+        }
+        var script = setUp.get().replace("DIR", "/run/disk/cluster")
+                + " --run /run/quorate --log /run/disk/quorated.log && cp -a /run/disk/cluster/"
+                + Chore.NEWCOMER
+                + " /run/disk/quorate";
+        var said = cluster.type(newcomer, PATIENCE.multipliedBy(3), List.of("sh", "-c", script));
+        tell(newcomer, "quorated setup --join", said);
+        if (said.succeeded()) {
+            cluster.add(newcomer);
+        }
+        return said.succeeded();
+    }
+
+    /** Does what the manual leaves to a human: see "What the judges allow" in docs/faults.md. */
+    void followAdvice() throws IOException {
+        for (var node : cluster.lab().nodes()) {
+            if (round.shape() == StormShape.FENCED_PAIR && !node.isAlive()) {
+                story.accept("the operator turns " + node.name() + " on");
+                cluster.powerOn(node);
+            }
+            if (!hasRejoined && round.has(Blow.Kind.RESTORED, node.name()) && Files
+                    .readString(node.seenFromHere(cluster.test().cluster().log(node)))
+                    .contains("cluster replace")) {
+                replace(node);
+            }
+        }
+    }
+
+    private void replace(LabNode node) {
+        if (rejoin.isEmpty()) {
+            var said = crm("cluster", "replace", node.name());
+            rejoin = find(REJOIN, said.text());
+            if (rejoin.isEmpty() && round.shape() == StormShape.PAIR
+                    && cluster.call(desk(), PATIENCE, "/v1/status").text().contains("force-quorum")) {
+                crm("cluster", "force-quorum", "test");
+            }
+        }
+        rejoin.ifPresent(line -> {
+            var said = cluster.type(node, PATIENCE,
+                    List.of("sh", "-c", line + " --settings $QUORATE_SETTINGS"));
+            tell(node, line, said);
+            hasRejoined = said.succeeded();
+        });
+    }
+
+    /** The data node at which the operator sits: the one that the fewest faults hit. */
+    private LabNode desk() {
+        return cluster.lab().node(round.shape().dataNodes().reversed().stream()
+                .min(java.util.Comparator.comparingLong(node -> round.blows().stream()
+                        .filter(blow -> blow.node().equals(node))
+                        .mapToLong(blow -> blow.kind() == Blow.Kind.RESTORED ? 9 : 1).sum()))
+                .orElseThrow());
+    }
+
+    private Output crm(String... words) {
+        var command = new ArrayList<>(List.of("crm"));
+        command.addAll(List.of(words));
+        var said = cluster.type(desk(), PATIENCE, command);
+        tell(desk(), String.join(" ", command), said);
+        return said;
+    }
+
+    private void tell(LabNode node, String command, Output said) {
+        story.accept(node.name() + "# " + command + (said.succeeded()
+                ? ": done"
+                : ": exit " + said.exit() + " " + said.text().lines().findFirst().orElse("")));
+    }
+
+    private static Optional<String> find(Pattern line, String text) {
+        return line.matcher(text).results().map(java.util.regex.MatchResult::group).findFirst();
+    }
+}

@@ -1,0 +1,107 @@
+package org.quorate.faults;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** One round of a storm. The seed and the shape decide all of it. */
+record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> blows, Chore chore) {
+
+    /** Around the lease, the takeover wait and the grace of data. */
+    private static final List<Integer> LENGTHS_MS = List.of(200, 400, 600, 1000, 2000, 3000, 5000, 8000,
+            8000);
+    /** Long enough for the second node of a pair to shoot. */
+    private static final int DUEL_MS = 24_000;
+
+    StormRound {
+        blows = List.copyOf(blows);
+    }
+
+    static StormRound draw(long seed, StormShape shape) {
+        var dice = new SplittableRandom(seed);
+        var machine = new StormMachine(oneOf(dice, List.of(0, 0, 0, 300, 1000, 5000)),
+                oneOf(dice, List.of(1, 8, 8, 8, 8, 8, 30, 200)),
+                Stream.of(StormMachine.Trait.values()).filter(_ -> dice.nextInt(7) == 0).toList());
+        int count = dice.nextInt(1, 4);
+        var blows = new ArrayList<Blow>();
+        // Each fault begins while the one before it lasts.
+        var at = Duration.ofMillis(dice.nextInt(500, 1500));
+        while (blows.size() < count) {
+            var blow = blow(dice, shape, at);
+            if (blows.stream().allMatch(blow::goesWith)) {
+                blows.add(blow);
+                at = at.plusMillis(dice.nextLong(Math.min(blow.length().toMillis(), 5000)));
+            }
+        }
+        blows.sort(Comparator.comparing(Blow::at));
+        return new StormRound(seed, shape, machine, blows, chore(dice, shape, machine, at));
+    }
+
+    private static Blow blow(SplittableRandom dice, StormShape shape, Duration at) {
+        var kind = oneOf(dice, List.of(Blow.Kind.values()));
+        var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
+        int lengthMs = switch (kind) {
+            case LOSS, FLAPPING, TCP_CUT, LARGE_PACKETS_CUT, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
+                    GUARDIAN_STALLED ->
+                dice.nextInt(4000, 10_000);
+            case DAEMON_KILLED, GUARDIAN_KILLED, BOTH_KILLED -> 2000;
+            default -> shape == StormShape.FENCED_PAIR && dice.nextInt(5) == 0
+                    ? DUEL_MS
+                    : oneOf(dice, LENGTHS_MS);
+        };
+        int amount = switch (kind) {
+            case LOSS -> oneOf(dice, List.of(1, 5, 10, 10, 20, 30));
+            case FLAPPING -> oneOf(dice, List.of(100, 350, 600, 1200));
+            case CLOCK_STEP -> oneOf(dice, List.of(-60, -1, 1, 60));
+            default -> 0;
+        };
+        return new Blow(kind, node, amount, at, Duration.ofMillis(lengthMs));
+    }
+
+    private static Chore chore(SplittableRandom dice, StormShape shape, StormMachine machine,
+            Duration latest) {
+        var kind = oneOf(dice, List.of(Chore.Kind.values()));
+        var services = StormService.of(shape, Math.min(machine.resources(), 8));
+        var target = switch (kind) {
+            case MOVE, DELETE -> oneOf(dice, services).name();
+            case RESTART -> oneOf(dice, shape.voters());
+            default -> oneOf(dice, shape.dataNodes());
+        };
+        return new Chore(kind, target,
+                Duration.ofMillis(dice.nextBoolean() ? 0 : dice.nextLong(latest.toMillis())));
+    }
+
+    private static <T> T oneOf(SplittableRandom dice, List<T> choices) {
+        return choices.get(dice.nextInt(choices.size()));
+    }
+
+    List<StormService> services() {
+        return StormService.of(shape, machine.resources());
+    }
+
+    StormService.Kind kindOf(String resource) {
+        return services().stream().filter(service -> service.name().equals(resource)).findFirst()
+                .orElseThrow().kind();
+    }
+
+    boolean has(Blow.Kind kind, String node) {
+        return blows.stream().anyMatch(blow -> blow.kind() == kind && blow.node().equals(node));
+    }
+
+    boolean hasRestart() {
+        return shape.voters().stream().anyMatch(chore::restarts);
+    }
+
+    /** The command that repeats this round. */
+    String command() {
+        return "./verify --storm 0 --from " + seed + " --shape " + shape;
+    }
+
+    @Override
+    public String toString() {
+        return "seed " + seed + ", " + shape + ": " + machine + "; " + blows + "; operator: " + chore;
+    }
+}

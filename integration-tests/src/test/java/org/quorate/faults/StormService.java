@@ -1,0 +1,70 @@
+package org.quorate.faults;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A resource of a round.
+ *
+ * @param home the node that it prefers
+ */
+record StormService(String name, Kind kind, Manner manner, String home) {
+
+    /** What docs/timing.md promises for it when its node is silent. */
+    enum Kind {
+
+        /** Is paused after the lease, and resumes unless another node has taken it. */
+        PAUSED,
+        /** Is stopped after the lease. */
+        STOPPED,
+        /** Is removed after the lease, and put back unless another node has taken it. */
+        ADDRESS,
+        /** Is left alone until its node is fenced. */
+        DATA,
+        /** An address that may be on both sides of a cut. */
+        AT_LEAST_ONE;
+
+        /** Whether another node takes it over after a wait, without fencing. */
+        boolean isLeased() {
+            return this == PAUSED || this == STOPPED || this == ADDRESS;
+        }
+    }
+
+    /** How {@code canary.pl} runs. */
+    enum Manner {
+        PLAIN, WORKERS, LOGIN
+    }
+
+    /** One of each kind and manner comes first. */
+    static List<StormService> of(StormShape shape, int count) {
+        var all = new ArrayList<>(List.of(new StormService("web", Kind.PAUSED, Manner.PLAIN, "n1"),
+                new StormService("address", Kind.ADDRESS, Manner.PLAIN, "n1"),
+                new StormService("job", Kind.STOPPED, Manner.PLAIN, "n1"),
+                new StormService("other", Kind.PAUSED, Manner.PLAIN, "n2"),
+                new StormService("gateway", Kind.AT_LEAST_ONE, Manner.PLAIN, "n1"),
+                new StormService("login", Kind.PAUSED, Manner.LOGIN, "n1"),
+                new StormService("workers", Kind.PAUSED, Manner.WORKERS, "n1")));
+        if (shape.hasFenceDevice()) {
+            all.add(new StormService("data", Kind.DATA, Manner.PLAIN, "n1"));
+        }
+        for (int number = all.size() + 1; number <= count; number++) {
+            var manner = number % 25 == 0 ? Manner.LOGIN : number % 10 == 0 ? Manner.WORKERS : Manner.PLAIN;
+            all.add(new StormService("s" + number, number % 3 == 0 ? Kind.STOPPED : Kind.PAUSED, manner,
+                    "n1"));
+        }
+        return List.copyOf(all.subList(0, count));
+    }
+
+    /** Its lines for {@code crm configure}. It leaves a sign every {@code tickMs}. */
+    String definition(String folder, int tickMs) {
+        var canary = "ocf:quorate:anything params binfile=/usr/bin/perl cmdline_options=\"" + folder
+                + "/canary.pl " + folder + "/signs " + name + " " + tickMs + " " + manner + "\"";
+        return "primitive " + name + " " + switch (kind) {
+            case PAUSED -> canary;
+            case STOPPED -> canary + " meta on-lease-loss=stop";
+            case DATA -> canary + " meta isolation=fence";
+            case ADDRESS -> "ocf:quorate:IPaddr params ip=10.77.0.100";
+            case AT_LEAST_ONE -> "ocf:quorate:IPaddr params ip=10.77.0.101 meta exclusivity=at-least-one";
+        } + " op monitor interval=10s\nlocation " + name + "-home " + name + " 100: " + home + "\n";
+    }
+}

@@ -1,0 +1,26 @@
+# Supervises a daemon as quorated.service does: FILE NODE QUORATED SETTINGS
+# It appends "NODE STARTED" at each start and "NODE STARTED ENDED STATUS" at each exit, with the times of
+# canary.pl. After a planned restart it starts the daemon at once, as the shell does through systemd.
+use strict;
+use warnings;
+use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
+
+my ($file, $node, $quorated, $settings) = @ARGV;
+open(my $out, '>>', $file) or die "cannot append to $file: $!";
+while (1) {
+    my $started = now();
+    my $pid = fork // die "cannot fork: $!";
+    if (!$pid) {
+        open(my $record, '>', '/run/daemon.pid') or die "cannot record the pid: $!";
+        syswrite($record, "$$\n");
+        exec 'setsid', $quorated, 'run', '--settings', $settings;
+    }
+    syswrite($out, "$node $started\n");
+    waitpid $pid, 0;
+    my $status = $? & 127 ? 128 + ($? & 127) : $? >> 8;
+    syswrite($out, "$node $started " . now() . " $status\n");
+    system $quorated, 'guard', '--settings', $settings;
+    sleep 2 if $status != 0;
+}
+
+sub now { return sprintf('%.0f', clock_gettime(CLOCK_MONOTONIC) * 1e6) }
