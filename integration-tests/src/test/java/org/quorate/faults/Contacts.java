@@ -59,6 +59,15 @@ final class Contacts {
         return seen.blows().stream().mapToLong(struck -> effect(struck).until()).max().orElse(0);
     }
 
+    /** Until when the faults may have kept a running node of a pair from hearing its peer; 0 if never. */
+    long apartUntil(String node) {
+        var peer = shape.next(node);
+        return seen.blows().stream()
+                .filter(struck -> cuts(struck.blow(), node, peer)
+                        || (takesDown(struck.blow()) && struck.blow().kind() != Blow.Kind.RESTORED))
+                .mapToLong(struck -> effect(struck).until()).max().orElse(0);
+    }
+
     /** The periods in which a condition held for at least that long. Too short a gap does not end one. */
     private List<Period> periods(LongPredicate holds, long least) {
         var found = new ArrayList<Period>();

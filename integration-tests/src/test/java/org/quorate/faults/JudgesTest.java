@@ -138,6 +138,22 @@ class JudgesTest {
     }
 
     @Test
+    void aRestoredNodeOfAPairMayServeOnlyUntilItHearsItsPeer() {
+        shape = StormShape.PAIR;
+        strike(Blow.Kind.RESTORED, "n2", 1000, 2000);
+        runs("web", "n1", -500, END);
+        runs("web", "n2", 5000, 15_000);
+        assertThat(twoOwners()).hasSize(1);
+
+        strike(Blow.Kind.SILENCE, "n2", 1000, 14_000);
+        assertThat(twoOwners()).isEmpty();
+        assertThat(harm()).isEmpty();
+
+        runs("web", "n2", 5000, 15_000, END);
+        assertThat(twoOwners()).hasSize(1);
+    }
+
+    @Test
     void aBlackoutMayStopAJobButOnlyPauseAServer() {
         strike(Blow.Kind.BLACKOUT, "n1", 10_000, 13_000);
         runs("job", "n1", -500, 10_300);

@@ -89,7 +89,8 @@ final class NoHarmJudge {
     }
 
     private boolean mayEnd(Running run) {
-        if (isPowerLost(run.node(), new Period(run.from(), run.until())) || wasAsked(run)) {
+        if (isPowerLost(run.node(), new Period(run.from(), run.until())) || wasAsked(run)
+                || seen.isOfRestoredPairNode(run)) {
             return true;
         }
         boolean isYoung = run.from() > seen.storm().from() && atRisk(run.node()).stream()

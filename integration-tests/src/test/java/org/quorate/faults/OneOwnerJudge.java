@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.faults.RoundRecord.Heartbeat;
 import org.quorate.faults.RoundRecord.Period;
 
@@ -17,6 +18,8 @@ final class OneOwnerJudge {
 
     /** A restart's longer terms last until the node has confirmed the usual ones again. */
     private static final long AFTER_RESTART = 5 * Micros.SECOND;
+    /** For a restored node to hear its peer and to stop what it runs. */
+    private static final long MEETING = 10 * Micros.SECOND;
 
     private final RoundRecord seen;
     private final long detection;
@@ -48,8 +51,12 @@ final class OneOwnerJudge {
     }
 
     private boolean isAllowed(Running.Overlap overlap) {
-        return seen.round().kindOf(overlap.first().resource()) == StormService.Kind.AT_LEAST_ONE
-                && new Contacts(seen).wasAnyLeaseAtRisk(overlap.second().from());
+        var contacts = new Contacts(seen);
+        if (seen.round().kindOf(overlap.first().resource()) == StormService.Kind.AT_LEAST_ONE) {
+            return contacts.wasAnyLeaseAtRisk(overlap.second().from());
+        }
+        return Stream.of(overlap.first(), overlap.second()).filter(seen::isOfRestoredPairNode)
+                .anyMatch(run -> overlap.until() <= contacts.apartUntil(run.node()) + MEETING);
     }
 
     private record LastSign(Sign sign, long mayStart) {

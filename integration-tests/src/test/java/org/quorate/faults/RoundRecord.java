@@ -71,6 +71,13 @@ record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period ch
         return blows.stream().filter(struck -> struck.blow.node().equals(node)).toList();
     }
 
+    /** Whether a node of a pair has started this after it was restored to a time when it was alone. */
+    boolean isOfRestoredPairNode(Running run) {
+        return round.shape().isPair() && blowsAt(run.node()).stream()
+                .anyMatch(struck -> struck.blow.kind() == Blow.Kind.RESTORED
+                        && struck.certainly.from < run.from());
+    }
+
     /** Whether the operator has begun that chore by then. */
     boolean wasAsked(Chore.Kind kind, String target, long moment) {
         return round.chore().is(kind, target) && chore.from <= moment;

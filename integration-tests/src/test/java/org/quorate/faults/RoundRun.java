@@ -31,6 +31,8 @@ final class RoundRun {
     private final List<Line> lines = new CopyOnWriteArrayList<>();
     private final List<Struck> blows = new CopyOnWriteArrayList<>();
     private volatile Period chore = new Period(RoundRecord.NEVER, RoundRecord.NEVER);
+    /** What the operator has stopped before this moment is none of the judges' business. */
+    private long judgedFrom;
 
     private RoundRun(StormRound round, StormCluster cluster) {
         this.round = round;
@@ -65,6 +67,11 @@ final class RoundRun {
 
     private RoundResult play(String planted, Duration healing) throws IOException, InterruptedException {
         var unhealed = configure(planted);
+        for (var blow : round.blows()) {
+            if (blow.kind() == Blow.Kind.RESTORED && unhealed.isEmpty()) {
+                unhealed = takeSnapshot(blow);
+            }
+        }
         long begun = Micros.now();
         long calm = begun;
         if (unhealed.isEmpty()) {
@@ -75,8 +82,10 @@ final class RoundRun {
         }
         var storm = new Period(begun, Micros.now());
         var seen = new RoundRecord(round, storm, List.copyOf(blows), chore, cluster.shots(),
-                RoundRecord.DaemonRun.read(read("daemons")), RoundRecord.Heartbeat.read(read("wire")),
-                Sign.read(read("signs")));
+                RoundRecord.DaemonRun.read(read("daemons")).stream().filter(run -> run.ended() > judgedFrom)
+                        .toList(),
+                RoundRecord.Heartbeat.read(read("wire")),
+                Sign.read(read("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
         if (!read("wire.log").isEmpty() || seen.wire().isEmpty()) {
             throw new IOException("the tap of the switch has failed: " + read("wire.log"));
         }
@@ -111,12 +120,38 @@ final class RoundRun {
         return wrong.stream().map(each -> "before any fault, " + each).toList();
     }
 
+    /**
+     * In a pair the snapshot is from a time when its node was the only voter. Such a node needs nobody to
+     * start what its peer runs by now.
+     */
+    private List<String> takeSnapshot(Blow blow) throws IOException {
+        var striker = new Striker(cluster, blow);
+        if (!round.shape().isPair()) {
+            striker.takeSnapshot();
+            return List.of();
+        }
+        var node = cluster.lab().node(blow.node());
+        var peer = cluster.lab().node(round.shape().next(blow.node()));
+        var limit = HealingJudge.limit(round);
+        operator.shutDown(peer);
+        var wrong = new ArrayList<>(
+                await(limit,
+                        () -> commit(node, CALL)
+                                ? List.of()
+                                : List.of(node.name() + " does not go on alone")));
+        cluster.type(node, limit, List.of("crm", "cluster", "wait"));
+        striker.takeSnapshot();
+        operator.startAgain(peer);
+        wrong.addAll(await(limit, this::unsettled));
+        operator.drain(node);
+        wrong.addAll(await(limit, () -> unhealthy(all())));
+        judgedFrom = Micros.now() - NoHarmJudge.GONE;
+        return wrong;
+    }
+
     /** Returns when the faults are over, and the operator's commands have ended. */
     private void storm() throws IOException, InterruptedException {
         var strikers = round.blows().stream().map(blow -> new Striker(cluster, blow)).toList();
-        for (var striker : strikers) {
-            striker.prepare();
-        }
         try (var threads = Executors.newCachedThreadPool()) {
             var faults = new ArrayList<Future<?>>();
             for (int i = 0; i < strikers.size(); i++) {

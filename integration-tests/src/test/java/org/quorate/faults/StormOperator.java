@@ -19,6 +19,7 @@ final class StormOperator {
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofMillis(200);
+    private static final String UNIT_STOPPED = "/run/unit-stopped";
     private static final Pattern REJOIN = Pattern.compile("quorated rejoin --number \\d+");
     private static final Pattern SET_UP = Pattern.compile("quorated setup --join .*");
     private static final Pattern SETTLED = Pattern.compile("\"settled\": ?true");
@@ -37,6 +38,28 @@ final class StormOperator {
         this.round = round;
         this.chore = round.chore();
         this.story = story;
+    }
+
+    /** Shuts a node's daemon down, as for a repair. */
+    void shutDown(LabNode node) throws IOException {
+        require(node, "touch " + UNIT_STOPPED + " && crm cluster stop");
+    }
+
+    void startAgain(LabNode node) throws IOException {
+        require(node, "rm " + UNIT_STOPPED);
+    }
+
+    /** Moves all resources away from a node. */
+    void drain(LabNode node) throws IOException {
+        require(node, "crm -w node standby && crm -w node online");
+    }
+
+    private void require(LabNode node, String script) throws IOException {
+        var said = cluster.type(node, PATIENCE.multipliedBy(9), List.of("sh", "-c", script));
+        tell(node, script, said);
+        if (!said.succeeded()) {
+            throw new IOException("before any fault, " + script + " has failed: " + said.text());
+        }
     }
 
     /** Does the chore once. Returns whether the cluster has confirmed all of it, and nothing is to undo. */
@@ -134,6 +157,8 @@ final class StormOperator {
     }
 
     private void replace(LabNode node) {
+        // The unit would start the refused daemon again and again.
+        cluster.type(node, PATIENCE, List.of("touch", UNIT_STOPPED));
         if (rejoin.isEmpty()) {
             var said = crm("cluster", "replace", node.name());
             rejoin = find(REJOIN, said.text());
@@ -146,7 +171,8 @@ final class StormOperator {
             var said = cluster.type(node, PATIENCE,
                     List.of("sh", "-c", line + " --settings $QUORATE_SETTINGS"));
             tell(node, line, said);
-            hasRejoined = said.succeeded();
+            hasRejoined = said.succeeded()
+                    && cluster.type(node, PATIENCE, List.of("rm", UNIT_STOPPED)).succeeded();
         });
     }
 

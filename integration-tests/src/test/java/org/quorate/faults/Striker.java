@@ -31,11 +31,9 @@ final class Striker {
         node = cluster.lab().node(blow.node());
     }
 
-    /** Called while the cluster is at rest, before the storm. */
-    void prepare() throws IOException {
-        if (blow.kind() == Blow.Kind.RESTORED) {
-            cluster.lab().runInHolder("cp -a " + StormCluster.data(node) + " " + snapshot());
-        }
+    /** Takes the snapshot that {@link Blow.Kind#RESTORED} puts back. The cluster must be at rest. */
+    void takeSnapshot() throws IOException {
+        cluster.lab().runInHolder("cp -a " + StormCluster.data(node) + " " + snapshot());
     }
 
     /** Returns when the fault is over. Flapping is several faults. */

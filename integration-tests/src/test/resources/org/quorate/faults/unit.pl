@@ -1,6 +1,7 @@
 # Supervises a daemon as quorated.service does: FILE NODE QUORATED SETTINGS
 # It appends "NODE STARTED" at each start and "NODE STARTED ENDED STATUS" at each exit, with the times of
 # canary.pl. After a planned restart it starts the daemon at once, as the shell does through systemd.
+# It starts none while the file /run/unit-stopped exists.
 use strict;
 use warnings;
 use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
@@ -8,6 +9,7 @@ use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
 my ($file, $node, $quorated, $settings) = @ARGV;
 open(my $out, '>>', $file) or die "cannot append to $file: $!";
 while (1) {
+    select(undef, undef, undef, 0.1) while -e '/run/unit-stopped';
     my $started = now();
     my $pid = fork // die "cannot fork: $!";
     if (!$pid) {
