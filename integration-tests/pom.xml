@@ -14,7 +14,6 @@
     <!-- With its usual inlining, the optimizing compiler takes a third of the simulator's first minutes. -->
     <test.jvm.unit>-XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</test.jvm.unit>
     <clusters.at.once>2</clusters.at.once>
-    <tag.left.out>by-name</tag.left.out>
   </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
@@ -39,12 +38,11 @@
               <summaryFile>${project.build.directory}/failsafe-reports/summary-together.xml</summaryFile>
             </configuration>
           </execution>
-          <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection.
-               A test with @Tag("by-name") runs only when ./verify gets its class, or all faults. -->
+          <!-- A class with @Tag("alone") needs the processors, or uses a short failure-detection. -->
           <execution>
             <id>alone</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><groups>alone</groups><excludedGroups>${tag.left.out}</excludedGroups></configuration>
+            <configuration><groups>alone</groups></configuration>
           </execution>
         </executions>
       </plugin>

@@ -91,9 +91,7 @@ class DatabaseIT {
         return kernelLog.subList(mended, kernelLog.size());
     }
 
-    /** In every build the reset of a machine that hangs is such a loss, only with no write under way. */
     @Test
-    @Tag("by-name")
     void theOtherMachineServesWhenOneLosesItsPower() throws IOException {
         var lost = test.active("database");
         var off = System.nanoTime();
