@@ -22,6 +22,14 @@ public interface ClusterView {
     /** The newest state that this node has applied. */
     ClusterState state();
 
+    /**
+     * A state of {@link #state} or {@link #alone}, for a decision: this node's wall clock gives the true age
+     * of its times, even if a clock has stepped or is wrong.
+     */
+    default ClusterState dated(ClusterState state) {
+        return state;
+    }
+
     /** The view that this node reports while it has no quorum. */
     default NoQuorumView alone() {
         var state = state();

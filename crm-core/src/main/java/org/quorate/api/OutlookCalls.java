@@ -38,7 +38,8 @@ final class OutlookCalls {
     }
 
     static Survival survival(ClusterControl control, ClusterState state, Instant now) {
-        return new Survival(state, now, control.votersAtSetUp(), control.history()::lastDuration,
+        return new Survival(control.dated(state), now, control.votersAtSetUp(),
+                control.history()::lastDuration,
                 control.history().reaction());
     }
 

@@ -45,7 +45,7 @@ record PlanCall(ClusterControl control, InstantSource clock) {
                 .orElseGet(() -> new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(),
                         new Origin(call.caller().user(), control.view().node().value(), ""), "",
                         state.cib().version(), edits));
-        var effects = Forecast.of(state, command, control.history()::lastDuration);
+        var effects = Forecast.of(control.dated(state), command, control.history()::lastDuration);
         return Reply.ok(Reply.fields().put("effects", Json.list(effects, PlanCall::json)));
     }
 

@@ -50,7 +50,7 @@ final class SimulateCall {
         var now = body.maybe("date").map(JsonAt::instant).orElseGet(clock::instant);
         boolean isQuorate = control.view().quorum().isQuorate();
         var before = isQuorate ? control.state() : control.alone().state();
-        var rehearsal = new Rehearsal(before, now, body.list("failures", WhatIfJson::failure));
+        var rehearsal = new Rehearsal(control.dated(before), now, body.list("failures", WhatIfJson::failure));
         var suppositions = new Suppositions(rehearsal, control.votersAtSetUp());
         body.maybe("configuration").map(ConfigurationJson::configuration).ifPresent(configuration -> {
             var oversized = Oversized.counts(before.configuration(), configuration);

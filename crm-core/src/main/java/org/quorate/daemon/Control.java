@@ -191,7 +191,12 @@ final class Control implements ClusterControl {
 
     @Override
     public DecisionView decision(ClusterState state) {
-        return decisions.of(state);
+        return decisions.of(dated(state));
+    }
+
+    @Override
+    public ClusterState dated(ClusterState state) {
+        return replicated.ages().dated(state).state();
     }
 
     @Override
@@ -201,7 +206,7 @@ final class Control implements ClusterControl {
 
     @Override
     public List<String> explain(ResourceId resource, Collection<NodeName> nodes) {
-        return DecisionViews.explain(replicated.current(), Instant.now(), resource, nodes);
+        return DecisionViews.explain(dated(state()), Instant.now(), resource, nodes);
     }
 
     @Override
@@ -211,7 +216,7 @@ final class Control implements ClusterControl {
 
     @Override
     public List<String> moveObstacles(Command.MoveResource move) {
-        return Explain.moveObstacles(replicated.current(), Instant.now(), move);
+        return Explain.moveObstacles(dated(state()), Instant.now(), move);
     }
 
     @Override

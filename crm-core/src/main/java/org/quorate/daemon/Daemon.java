@@ -208,7 +208,8 @@ final class Daemon implements AutoCloseable {
     private List<String> findings() {
         var state = replicated.current();
         return Stream.concat(control.keys().findings().stream(), machine
-                .findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(), Instant.now())
+                .findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(),
+                        replicated.ages().steady())
                 .stream())
                 .toList();
     }
@@ -328,7 +329,7 @@ final class Daemon implements AutoCloseable {
         @Override
         public void onEvent(MembershipEvent event) {
             if (event instanceof MembershipEvent.Notice(var text)) {
-                machine.notice(text, Instant.now());
+                machine.notice(text, replicated.ages().steady());
             }
             router.route(event);
         }

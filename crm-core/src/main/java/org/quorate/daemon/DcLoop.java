@@ -1,7 +1,6 @@
 package org.quorate.daemon;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -14,6 +13,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.state.ClusterState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +32,8 @@ final class DcLoop implements AutoCloseable {
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<Runnable> thread;
     private DcState dc;
+    /** The controller's state of the cluster, and the wall clock that its times are on. */
+    private StampAges.Dated dated;
 
     private final Supplier<Set<NodeName>> restricted;
     private Leadership ofLog = new Leadership.NoLeader();
@@ -41,6 +43,7 @@ final class DcLoop implements AutoCloseable {
         this.restricted = restricted;
         this.dc = dc;
         this.replicated = replicated;
+        dated = replicated.ages().dated(dc.cluster());
         this.effects = effects;
         this.clock = clock;
         thread = new EventThread<>("quorate-dc", clock, new EventThread.Work<>(RealTime::favourThisThread,
@@ -79,18 +82,39 @@ final class DcLoop implements AutoCloseable {
                 if (!restricted.get().isEmpty() || !dc.transfers().barred().isEmpty()) {
                     reviewOffice();
                 }
-                step(new DcEvent.Applied(replicated.current()));
+                date(replicated.current());
+                stepAsDated(new DcEvent.Applied(dated.state()));
             });
         }
     }
 
+    /** Carries the controller over any step that the wall clock has made. */
+    private void date(ClusterState stored) {
+        var before = dated.stepped();
+        dated = replicated.ages().dated(stored);
+        if (!dated.stepped().equals(before)) {
+            dc = Controller.afterClockStep(dc, dated.stepped().minus(before), dated.state());
+        }
+    }
+
     private void step(DcEvent event) {
+        date(dated.stored());
+        stepAsDated(event);
+    }
+
+    private void stepAsDated(DcEvent event) {
+        var ages = replicated.ages();
         long begun = clock.nanos();
-        var decided = Controller.step(dc, event, Instant.now());
-        var now = Instant.now();
-        var step = Controller.paced(Controller.unlessOvertaken(decided, replicated.current(), now),
+        var decided = Controller.withStoredMoves(Controller.step(dc, event, ages.now(dated)),
+                dated.stored());
+        var now = ages.now(dated);
+        var newest = ages.dated(replicated.current());
+        var step = Controller.paced(Controller.unlessOvertaken(decided, newest.state(), now),
                 Duration.ofNanos(clock.nanos() - begun), now);
         dc = step.state();
+        if (dc.cluster().position().index() != dated.stored().position().index()) {
+            date(newest.stored());
+        }
         for (var effect : step.effects()) {
             switch (effect) {
                 // Round up: an early wake-up is either lost or spins until the deadline.

@@ -138,7 +138,7 @@ final class Effects {
             case NodeEffect.Examine examine -> parts.endings().examine(examine);
             case NodeEffect.Decide(var question) -> Thread.ofPlatform().name("quorate-stopgap").daemon()
                     .uncaughtExceptionHandler(Crash::end).start(() -> parts.inbox()
-                            .accept(new NodeEvent.Decided(StopgapPlan.of(question, Instant.now()))));
+                            .accept(new NodeEvent.Decided(decide(question))));
             case NodeEffect.Announce(var resource) -> parts.executor().announce(resource.value());
             case NodeEffect.Exit(var why) -> ended.complete(why);
             case NodeEffect.WakeAt _,NodeEffect.Say _ ->
@@ -155,6 +155,12 @@ final class Effects {
             return;
         }
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
+    }
+
+    private StopgapPlan decide(StopgapPlan.Question question) {
+        var copy = replicated.ages().learned(question.copy()).state();
+        return StopgapPlan.of(new StopgapPlan.Question(copy, question.self(), question.served()),
+                Instant.now());
     }
 
     private void resume(AgentCall start) {

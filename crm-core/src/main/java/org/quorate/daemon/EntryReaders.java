@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.history.AppliedEntry;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
@@ -16,15 +17,22 @@ record EntryReaders(String life, Narrator narrator, InquiryDesk inquiries,
 
     @Override
     public void applied(AppliedEntry entry, int encodedBytes) {
-        narrator.applied(entry);
+        boolean isOwnJoin = entry.command() instanceof Command.NodeJoined joined
+                && joined.life().equals(life);
+        narrator.applied(entry, isOwnJoin);
         inquiries.heard(entry.command());
         alerts.applied(entry);
         drills.applied(entry);
-        if (entry.command() instanceof Command.NodeJoined joined && joined.life().equals(life)) {
+        if (isOwnJoin) {
             history.recordNew(entry);
         } else {
             history.record(entry, encodedBytes);
         }
+    }
+
+    @Override
+    public boolean isMemberIn(ClusterState state) {
+        return state.nodes().values().stream().anyMatch(node -> node.isMember() && node.life().equals(life));
     }
 
     @Override

@@ -30,7 +30,11 @@ final class MachineChecks {
         this.settings = settings;
     }
 
-    /** Keeps what the heartbeats report, such as clocks that are apart or a wrong key. */
+    /**
+     * Keeps what the heartbeats report, such as clocks that are apart or a wrong key.
+     *
+     * @param now {@linkplain StampAges#steady steady time}, as for {@link #findings}
+     */
     void notice(String text, Instant now) {
         notices.values().removeIf(notice -> isOver(notice.getKey(), now));
         notices.put(text.replaceAll("\\b\\d+ ms", ""), Map.entry(now, text));

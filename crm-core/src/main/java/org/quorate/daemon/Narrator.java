@@ -26,8 +26,9 @@ final class Narrator {
         since = started.minus(CLOCK_SKEW);
     }
 
-    void applied(AppliedEntry entry) {
-        isNews = isNews || entry.command().at().isAfter(since);
+    /** @param isOwnJoin from this daemon's join on all is news, whatever the clocks say */
+    void applied(AppliedEntry entry, boolean isOwnJoin) {
+        isNews = isNews || isOwnJoin || entry.command().at().isAfter(since);
         if (!isNews) {
             return;
         }

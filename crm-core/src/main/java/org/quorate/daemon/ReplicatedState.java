@@ -1,6 +1,7 @@
 package org.quorate.daemon;
 
 import java.time.DateTimeException;
+import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.quorate.codec.StateCodec;
 import org.quorate.history.AppliedEntry;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.libc.BoottimeClock;
 import org.quorate.model.Problem;
 import org.quorate.state.Apply;
 import org.quorate.state.ArbiterCommands;
@@ -28,6 +30,7 @@ final class ReplicatedState implements AgreedState {
 
     private final Runnable changed;
     private final Story story;
+    private final StampAges ages = new StampAges(InstantSource.system(), new BoottimeClock());
     private volatile StateCodec.Snapshot current = StateCodec.Snapshot.of(ClusterState.EMPTY);
     private StateLimit limit = new StateLimit();
     private final AtomicLong commandBytes = new AtomicLong();
@@ -38,6 +41,11 @@ final class ReplicatedState implements AgreedState {
     interface Story {
 
         void applied(AppliedEntry entry, int encodedBytes);
+
+        /** Whether this run of the daemon is a member in that state, and so follows the log as it grows. */
+        default boolean isMemberIn(ClusterState state) {
+            return false;
+        }
 
         /** The log may not replay the entries so far any more. */
         default void snapshotBegins() {}
@@ -57,12 +65,17 @@ final class ReplicatedState implements AgreedState {
         return current.state();
     }
 
+    StampAges ages() {
+        return ages;
+    }
+
     @Override
     public byte[] apply(long index, byte[] command) {
         var before = current.state();
         var json = JsonAt.root(Json.read(command));
         var decoded = CommandCodec.command(json);
         var applied = Apply.apply(before, index, decoded);
+        ages.applied(decoded, story.isMemberIn(before), applied.state());
         story.applied(new AppliedEntry(before, decoded, applied, CommandCodec.notes(json)), command.length);
         current = current.with(limit.within(applied.state()));
         commandBytes.addAndGet(command.length);
@@ -102,6 +115,7 @@ final class ReplicatedState implements AgreedState {
     public long restore(long index, Iterator<byte[]> parts) {
         var in = new Parts.In(parts);
         var read = StateCodec.read(in);
+        var _ = ages.learned(read.state());
         limit = new StateLimit();
         current = read.with(limit.within(read.state()));
         snapshotSurplus = in.bytes() - commandBytes.get();

@@ -243,9 +243,9 @@ final class Training {
 
     private static void await(Daemon daemon, Condition condition)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var end = Instant.now().plus(LIMIT);
+        long end = System.nanoTime() + LIMIT.toNanos();
         while (!condition.holds(daemon.control())) {
-            var left = Duration.between(Instant.now(), end);
+            var left = Duration.ofNanos(end - System.nanoTime());
             if (!left.isPositive()) {
                 throw new TimeoutException("not within " + LIMIT.toSeconds() + " s");
             }

@@ -3,6 +3,7 @@ package org.quorate.dc;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.quorate.dc.DcState.Considered;
 import org.quorate.dc.DcState.Office;
@@ -14,6 +15,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Graces;
 import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Request;
 import org.quorate.transition.Readiness;
 
 /**
@@ -97,6 +99,53 @@ public final class Controller {
             }
         }
         return step;
+    }
+
+    /**
+     * Carries the controller over a step of the wall clock. Its waits keep their length. The next event makes
+     * it decide again, because date rules may now have other results.
+     *
+     * @param cluster the newest state, with the times of the clock as it is now
+     */
+    public static DcState afterClockStep(DcState state, Duration by, ClusterState cluster) {
+        var notBefore = state.transfers().notBefore();
+        return state.withCluster(cluster).decided(state.considered(), Instant.MIN)
+                .stayingUntil(notBefore.equals(Instant.MIN) ? notBefore : notBefore.plus(by));
+    }
+
+    /**
+     * The log ends a move by comparing its stored end with the time of an adoption, although two clocks made
+     * them. So a proposal gets the nearest time at which the log ends just the moves that are really over.
+     *
+     * @param stored the state that was decided on, with the times that the log has
+     */
+    public static Step withStoredMoves(Step step, ClusterState stored) {
+        return new Step(step.state(), step.effects().stream()
+                .map(effect -> effect instanceof DcEffect.Propose(var number, Command.AdoptTransition adopt)
+                        ? new DcEffect.Propose(number, new Command.AdoptTransition(adopt.transition(),
+                                adoptionTime(step.state().cluster(), stored, adopt.at())))
+                        : effect)
+                .toList());
+    }
+
+    private static Instant adoptionTime(ClusterState dated, ClusterState stored, Instant now) {
+        var earliest = now;
+        var latest = Instant.MAX;
+        for (var resource : stored.resources().entrySet()) {
+            for (var request : resource.getValue().requests()) {
+                if (!(request instanceof Request.Move move)) {
+                    continue;
+                }
+                if (dated.resource(resource.getKey()).requests().stream()
+                        .anyMatch(same -> same instanceof Request.Move(_, var asked, var until)
+                                && asked == move.asked() && now.isBefore(until))) {
+                    latest = Collections.min(List.of(latest, move.until().minusNanos(1)));
+                } else {
+                    earliest = Collections.max(List.of(earliest, move.until()));
+                }
+            }
+        }
+        return Collections.min(List.of(earliest, latest));
     }
 
     private static Step leadershipChanged(DcState state, Leadership leadership, Instant now) {

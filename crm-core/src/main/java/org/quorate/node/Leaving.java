@@ -1,8 +1,8 @@
 package org.quorate.node;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
@@ -12,7 +12,6 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.HeldResources;
-import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
@@ -40,6 +39,12 @@ public final class Leaving {
     static final Duration HICCUP = Duration.ofSeconds(5);
 
     private Leaving() {}
+
+    /** When an incarnation first asked to leave, in boottime nanoseconds. Its waits count from there. */
+    public record Begun(Incarnation by, long at) {
+
+        static final Begun NEVER = new Begun(Incarnation.NONE, 0);
+    }
 
     static void advance(NodeStep step) {
         if (step.state.phase() instanceof Phase.In(var mine, var intent) && intent == Intent.LEAVE) {
@@ -69,6 +74,10 @@ public final class Leaving {
             step.add(new NodeEffect.Exit("left the cluster cleanly"));
             return;
         }
+        if (!step.state.clocks().leaving().by().equals(mine)
+                && (step.holdsLease() || known.presence() == Presence.LEAVING)) {
+            step.state = step.state.withLeaving(new Begun(mine, step.now.bootNanos()));
+        }
         if (!step.holdsLease()) {
             if (!awaitsLease(step, known)) {
                 IsolationPhase.shutDown(step, "leaving, and no lease is held");
@@ -89,8 +98,8 @@ public final class Leaving {
         if (known.presence() != Presence.LEAVING) {
             return;
         }
-        boolean isLate = !step.now.wall().isBefore(escalation(step.cluster(), known));
-        if (isIdle(step) && (isLate || !(isVoteNeeded(step, known) || awaitsTerms(step)))) {
+        boolean isLate = step.now.bootNanos() >= escalation(step.state);
+        if (isIdle(step) && (isLate || !(isVoteNeeded(step) || awaitsTerms(step)))) {
             step.offer(new Command.NodeLeft(step.self(), mine, step.now.wall()));
         } else if (isLate) {
             IsolationPhase.shutDown(step,
@@ -103,15 +112,20 @@ public final class Leaving {
         return Durations.parse(OptionCatalog.property(configuration, "shutdown-escalation")).orElse(LONGEST);
     }
 
-    private static Instant escalation(ClusterState cluster, NodeStatus known) {
-        return known.since().plus(limit(cluster.configuration()));
+    private static long escalation(LocalState state) {
+        return after(state, limit(state.cluster().configuration()));
+    }
+
+    /** A wait of centuries must not overflow. */
+    private static long after(LocalState state, Duration wait) {
+        return state.clocks().leaving().at()
+                + Math.min(TimeUnit.NANOSECONDS.convert(wait), Long.MAX_VALUE / 2);
     }
 
     /** The future times at which a wait of this leaving node ends, in boottime nanoseconds. */
-    static LongStream wakeUps(LocalState state, NodeStatus known, Now now) {
-        var waits = Stream.of(escalation(state.cluster(), known), known.since().plus(STRAGGLERS))
-                .mapToLong(end -> now.plus(Duration.between(now.wall(), end)));
-        return LongStream.concat(waits, LongStream.of(hiccupEnd(state))).filter(at -> at > now.bootNanos());
+    static LongStream wakeUps(LocalState state, Now now) {
+        return LongStream.of(escalation(state), after(state, STRAGGLERS), hiccupEnd(state))
+                .filter(at -> at > now.bootNanos());
     }
 
     private static long hiccupEnd(LocalState state) {
@@ -121,22 +135,22 @@ public final class Leaving {
     /** A missing lease cuts no stop short, and a short gap does not end an orderly shutdown. */
     private static boolean awaitsLease(NodeStep step, NodeStatus known) {
         if (known.presence() != Presence.LEAVING
-                || !step.now.wall().isBefore(escalation(step.cluster(), known))) {
+                || step.now.bootNanos() >= escalation(step.state)) {
             return false;
         }
         return !step.state.actions().begun().isEmpty() || (step.now.bootNanos() < hiccupEnd(step.state)
-                && (!isIdle(step) || isVoteNeeded(step, known)));
+                && (!isIdle(step) || isVoteNeeded(step)));
     }
 
     /**
      * Whether this node's exit could end the quorum of a node that is stopping its resources, or is about to.
      * Idle nodes that are leaving count as gone, because they may exit at the same moment.
      */
-    private static boolean isVoteNeeded(NodeStep step, NodeStatus known) {
+    private static boolean isVoteNeeded(NodeStep step) {
         var cluster = step.cluster();
         var voters = cluster.voters().areKnown() ? cluster.voters().names() : cluster.nodes().keySet();
         boolean awaitsStragglers = !Pairs.isPair(cluster)
-                && step.now.wall().isBefore(known.since().plus(STRAGGLERS));
+                && step.now.bootNanos() < after(step.state, STRAGGLERS);
         int staying = 0;
         boolean carries = false;
         for (var node : cluster.nodes().entrySet()) {

@@ -39,7 +39,8 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
 
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
-                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE, 0, Optional.empty()),
+                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE, 0, Optional.empty(),
+                        Leaving.Begun.NEVER),
                 LocalActions.NONE,
                 new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
     }
@@ -187,9 +188,10 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
      * @param graces the timers of the nodes that are away
      * @param probesFrom until when at-least-one resources are not probed here; see {@link Reunion}
      * @param stopgap present while the node serves without a majority
+     * @param leaving when the node asked to leave
      */
     public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces, long probesFrom,
-            Optional<Stopgap> stopgap) {}
+            Optional<Stopgap> stopgap, Leaving.Begun leaving) {}
 
     public Optional<Stopgap> stopgap() {
         return clocks.stopgap();
@@ -230,23 +232,27 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
     }
 
     LocalState withHolds(Custody changed) {
-        return with(new Clocks(lease(), changed, graces(), clocks.probesFrom(), stopgap()));
+        return with(new Clocks(lease(), changed, graces(), clocks.probesFrom(), stopgap(), clocks.leaving()));
     }
 
     LocalState withGraces(GraceTimers changed) {
-        return with(new Clocks(lease(), holds(), changed, clocks.probesFrom(), stopgap()));
+        return with(new Clocks(lease(), holds(), changed, clocks.probesFrom(), stopgap(), clocks.leaving()));
     }
 
     LocalState withLease(LeaseClock changed) {
-        return with(new Clocks(changed, holds(), graces(), clocks.probesFrom(), stopgap()));
+        return with(new Clocks(changed, holds(), graces(), clocks.probesFrom(), stopgap(), clocks.leaving()));
     }
 
     LocalState probingFrom(long bootNanos) {
-        return with(new Clocks(lease(), holds(), graces(), bootNanos, stopgap()));
+        return with(new Clocks(lease(), holds(), graces(), bootNanos, stopgap(), clocks.leaving()));
     }
 
     LocalState withStopgap(Optional<Stopgap> changed) {
-        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), changed));
+        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), changed, clocks.leaving()));
+    }
+
+    LocalState withLeaving(Leaving.Begun changed) {
+        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), stopgap(), changed));
     }
 
     LocalState withPhase(Phase changed) {

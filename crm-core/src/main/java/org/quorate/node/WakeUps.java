@@ -48,7 +48,7 @@ final class WakeUps {
                 || known.presence() != Presence.LEAVING) {
             return LongStream.empty();
         }
-        return Leaving.wakeUps(state, known, now);
+        return Leaving.wakeUps(state, now);
     }
 
     /** A hold that is overdue waits for the end of the lease, or for its definition. */

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Combined;
@@ -22,6 +23,17 @@ public final class Rules {
             .compile("\\s*([+-]?(?:\\d{1,18}(?:\\.\\d{0,18})?|\\.\\d{1,18})(?:[eE][+-]?\\d{1,3})?)");
 
     private Rules() {}
+
+    /** The node attributes that an expression reads. */
+    public static Stream<String> attributes(Expression expression) {
+        return switch (expression) {
+            case Expression.Defined(var name) -> Stream.of(name);
+            case Expression.NotDefined(var name) -> Stream.of(name);
+            case Expression.Compare(var name, _, _, _) -> Stream.of(name);
+            case Expression.Combined(_, var parts) -> parts.stream().flatMap(Rules::attributes);
+            default -> Stream.empty();
+        };
+    }
 
     public static boolean holds(Rule rule, Facts facts, Instant now) {
         return holds(rule.expression(), facts, now);

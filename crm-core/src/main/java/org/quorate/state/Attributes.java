@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -114,7 +115,7 @@ public final class Attributes {
             return new TreeMap<>();
         }
         var inForce = newest(status.attributes());
-        for (var name : dampened(status)) {
+        for (var name : dampened(status.attributes())) {
             var wave = Wave.of(state, name);
             if (wave.until().isAfter(now)) {
                 Dampened.of(status.attributes(), name).filter(wave::holds).ifPresent(dampened -> dampened
@@ -143,13 +144,32 @@ public final class Attributes {
     /** When the next dampened change takes effect; {@link Instant#MAX} if none is pending. */
     public static Instant nextChange(ClusterState state, Instant now) {
         return state.nodes().values().stream().filter(NodeStatus::isMember)
-                .flatMap(node -> dampened(node).stream()).distinct().map(name -> Wave.of(state, name).until())
+                .flatMap(node -> dampened(node.attributes()).stream()).distinct()
+                .map(name -> Wave.of(state, name).until())
                 .filter(until -> until.isAfter(now)).min(Instant::compareTo).orElse(Instant.MAX);
     }
 
-    private static List<String> dampened(NodeStatus node) {
-        return node.attributes().keySet().stream().filter(name -> name.startsWith(DAMPENED))
+    private static List<String> dampened(Map<String, String> stored) {
+        return stored.keySet().stream().filter(name -> name.startsWith(DAMPENED))
                 .map(name -> name.substring(DAMPENED.length())).toList();
+    }
+
+    /** The stored attributes with other times, except for the {@code kept} names; see {@link Stamps}. */
+    static SortedMap<String, String> restamped(SortedMap<String, String> stored, Set<String> kept,
+            Stamps.Restamping restamping) {
+        var changed = new TreeMap<>(stored);
+        for (var name : dampened(stored)) {
+            Dampened.of(stored, name).filter(_ -> !kept.contains(name)).ifPresent(known -> {
+                var since = restamping.of(Stamps.Stamp.of(known.since()));
+                // After a step back, the log took an old change for pending, and kept an outdated value.
+                var until = known.until().isBefore(known.since())
+                        ? since
+                        : restamping.of(new Stamps.Stamp(known.until(), known.delay()));
+                changed.put(DAMPENED + name,
+                        new Dampened(known.delay(), since, until, known.before()).text());
+            });
+        }
+        return changed;
     }
 
     /** The node's attributes after a command. The command's delay is stored for those that it sets. */

@@ -38,8 +38,8 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
         return !told.containsAll(seen.keySet());
     }
 
-    public Step step(ClusterStatus status) {
-        var now = status.source().at();
+    /** Looks at a status. {@code now} is of a clock that never steps; only its differences count. */
+    public Step step(ClusterStatus status, Instant now) {
         var troubles = troubles(status);
         var since = new TreeMap<String, Instant>();
         var raised = new TreeSet<String>();

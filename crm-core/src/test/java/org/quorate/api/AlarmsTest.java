@@ -14,7 +14,9 @@ class AlarmsTest {
     private Alarms alarms = Alarms.NONE;
 
     private List<String> at(int second) {
-        var step = alarms.step(StatusMaking.of(control, Instant.EPOCH.plusSeconds(second)));
+        // The wall clock runs backwards, and must not matter.
+        var step = alarms.step(StatusMaking.of(control, Instant.EPOCH.minusSeconds(3600L * second)),
+                Instant.EPOCH.plusSeconds(second));
         alarms = step.alarms();
         return step.events().stream().map(event -> event.get("kind") + " " + event.get("rc")).toList();
     }

@@ -6,6 +6,8 @@ import static org.quorate.state.Story.n;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
@@ -81,6 +83,22 @@ class LeavingTogetherTest {
         leaves();
 
         passWithLease(Duration.ofMinutes(20));
+
+        assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeft.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 1})
+    void aStepOfTheWallClockDoesNotChangeShutdownEscalation(int hours) {
+        runsOnN2();
+        asksToLeave("n2");
+        asksToLeave("n3");
+        leaves();
+        node.wallStep = Duration.ofHours(hours);
+
+        passWithLease(Duration.ofMinutes(19));
+        assertThat(node.commands()).isEmpty();
+        passWithLease(Duration.ofMinutes(1));
 
         assertThat(node.commands()).singleElement().isInstanceOf(Command.NodeLeft.class);
     }

@@ -37,6 +37,7 @@ final class OneNode {
     LocalState local;
     NodeController.Step last;
     long now = START;
+    Duration wallStep = Duration.ZERO;
 
     private OneNode(Story story, String life, NodeStatus.Traits traits, Inheritance inheritance) {
         this.story = story;
@@ -100,7 +101,8 @@ final class OneNode {
 
     /** Several events are one batch. */
     List<NodeEffect> tell(NodeEvent... events) {
-        last = CheckedStep.after(last, List.of(events), new Now(Story.NOON.plusNanos(now), now));
+        last = CheckedStep.after(last, List.of(events),
+                new Now(Story.NOON.plusNanos(now).plus(wallStep), now));
         local = last.state();
         effects.clear();
         effects.addAll(last.effects());

@@ -71,7 +71,8 @@ public final class Alerts implements AutoCloseable {
                 if (Alert.of(control.state().configuration()).isEmpty()) {
                     alarms = Alarms.NONE;
                 } else {
-                    var step = alarms.step(StatusMaking.of(control, Instant.now()));
+                    var step = alarms.step(StatusMaking.of(control, Instant.now()),
+                            Instant.EPOCH.plusNanos(System.nanoTime()));
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));
                 }

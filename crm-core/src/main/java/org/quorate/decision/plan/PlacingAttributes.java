@@ -3,10 +3,10 @@ package org.quorate.decision.plan;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Preference;
-import org.quorate.model.Expression;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
+import org.quorate.rules.Rules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,18 +59,8 @@ final class PlacingAttributes {
     /** Built-in attributes such as {@code #uname} are left out, because no resource sets them. */
     private static Stream<String> read(Rule written, Map<String, Rule> byId) {
         var rule = written.reference().map(byId::get).orElse(written);
-        return Stream.concat(Stream.of(rule.scoreAttribute()), read(rule.expression()))
+        return Stream.concat(Stream.of(rule.scoreAttribute()), Rules.attributes(rule.expression()))
                 .filter(name -> !name.isEmpty() && (!name.startsWith("#") || isHealth(name)));
-    }
-
-    private static Stream<String> read(Expression expression) {
-        return switch (expression) {
-            case Expression.Defined(var name) -> Stream.of(name);
-            case Expression.NotDefined(var name) -> Stream.of(name);
-            case Expression.Compare(var name, _, _, _) -> Stream.of(name);
-            case Expression.Combined(_, var parts) -> parts.stream().flatMap(PlacingAttributes::read);
-            default -> Stream.empty();
-        };
     }
 
     /** Whether {@code node-health-strategy} applies the attribute to all resources. */
