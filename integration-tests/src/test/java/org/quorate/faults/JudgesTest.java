@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.faults.RoundRecord.DaemonRun;
 import org.quorate.faults.RoundRecord.Heartbeat;
@@ -127,9 +128,10 @@ class JudgesTest {
         assertThat(harm()).isEmpty();
     }
 
-    @Test
-    void aPairMustKeepOneCopyOfItsAddress() {
-        shape = StormShape.PAIR;
+    @ParameterizedTest
+    @EnumSource
+    void oneCopyOfAnAtLeastOneAddressMustStay(StormShape each) {
+        shape = each;
         strike(Blow.Kind.SILENCE, "n1", 10_000, 13_000);
         runs("gateway", "n1", -500, 14_100);
         runs("gateway", "n2", 11_000, 14_000);

@@ -101,7 +101,8 @@ final class NoHarmJudge {
             case PAUSED -> !isKept && endsIn(run, lost(run.node()));
             case STOPPED, ADDRESS -> !isKept && endsIn(run, atRisk(run.node()));
             case DATA -> false;
-            case AT_LEAST_ONE -> isAlsoElsewhere(run) || (!isKept && endsIn(run, lost(run.node())));
+            case AT_LEAST_ONE ->
+                isAlsoElsewhere(run) || (!isKept && !isLastOfTwo(run) && endsIn(run, lost(run.node())));
         };
     }
 
@@ -130,6 +131,14 @@ final class NoHarmJudge {
     /** A node that was lost may learn much later that its resource was given away. */
     private static boolean endsIn(Running run, Period trouble) {
         return trouble.from() <= run.until() + GONE && run.from() <= trouble.until() + Contacts.REJOINING;
+    }
+
+    /** Whether the cluster has just stopped a second copy, so that it has stopped both. */
+    private boolean isLastOfTwo(Running run) {
+        var justBefore = new Period(Math.max(run.from(), run.until() - GONE), run.until());
+        return runs.stream().anyMatch(other -> other.resource().equals(run.resource())
+                && !other.node().equals(run.node()) && justBefore.has(other.until())
+                && !isPowerLost(other.node(), new Period(other.from(), other.until())));
     }
 
     private boolean isAlsoElsewhere(Running run) {
