@@ -1,4 +1,4 @@
-# Sleeps until a file in the run folder changes. Without inotify(7) it sleeps a short time instead.
+# Sleeps until a file in one of some folders changes. Without inotify(7) it sleeps a short time instead.
 package Changes;
 use strict;
 use warnings;
@@ -6,9 +6,9 @@ use Config;
 # The longest sleep with inotify, and without it, in seconds.
 use constant REST => 1;
 use constant POLL => 0.05;
-# From linux/inotify.h: IN_NONBLOCK and IN_CLOEXEC; IN_MODIFY, IN_MOVED_TO and IN_DELETE.
+# From linux/inotify.h: IN_NONBLOCK and IN_CLOEXEC; IN_MODIFY, IN_MOVED_TO, IN_CREATE and IN_DELETE.
 use constant FLAGS => 0x800 | 0x80000;
-use constant EVENTS => 0x2 | 0x80 | 0x200;
+use constant EVENTS => 0x2 | 0x80 | 0x100 | 0x200;
 use constant MOST_BYTES => 16_384;
 
 my $events;
@@ -16,10 +16,10 @@ my $watched = '';
 
 # Call this before the files are first read, so that no change is missed.
 sub begin {
-    my ($run) = @_;
+    my @folders = @_;
     my ($init, $add_watch) = calls() or return;
     my $descriptor = syscall($init, FLAGS);
-    return if $descriptor < 0 || syscall($add_watch, $descriptor, "$run", EVENTS) < 0;
+    return if $descriptor < 0 || grep { syscall($add_watch, $descriptor, "$_", EVENTS) < 0 } @folders;
     open($events, '<&=', $descriptor) or return;
     vec($watched, $descriptor, 1) = 1;
     return;

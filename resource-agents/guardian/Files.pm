@@ -3,7 +3,7 @@ package Files;
 use strict;
 use warnings;
 use Exporter 'import';
-our @EXPORT_OK = qw(entries lines name_of put replace those_of);
+our @EXPORT_OK = qw(append entries lines name_of put replace);
 
 sub entries {
     my ($folder) = @_;
@@ -24,10 +24,11 @@ sub name_of {
     return substr($file, rindex($file, '/') + 1);
 }
 
-# The files in a folder that are named after the resources for which $is_meant is true.
-sub those_of {
-    my ($is_meant, $folder) = @_;
-    return grep { $is_meant->(name_of($_)) } entries($folder);
+# Creates the file if need be. Returns whether the text was written.
+sub append {
+    my ($file, $text) = @_;
+    open(my $handle, '>>', $file) or return 0;
+    return defined syswrite($handle, $text);
 }
 
 # Returns whether the text was written.

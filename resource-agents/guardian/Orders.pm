@@ -5,7 +5,8 @@
 #             new daemon gives its own orders, so that it is not killed for inherited ones.
 #   holds     the line of "deadline" that these holds replace, then the line that goes with them, then for each
 #             resource "RESOURCE pause|kill LATEST AFTER-BASE ...". It is due at LATEST, or AFTER-BASE ms after
-#             the base if that is earlier. Either may be "-".
+#             the base if that is earlier. Either may be "-". The tenth and twelfth words are the times in ns at which
+#             the node gives the resource up and at which it is due. The guardian may act between the two.
 #   enforced  "RESOURCE TIME": its deadlines up to that time are enforced. The next guardian must not take a
 #             resource that was killed for one that it can pause.
 #   exempt    resources to leave alone, one per line; only from earlier releases
@@ -25,14 +26,18 @@ my ($inode, $replaced) = (0, '');
 my (@own, @holds);
 # The earliest LATEST and AFTER-BASE of the holds that are still to be enforced.
 my ($latest, $after_base) = (NEVER, NEVER);
+# How many holds have a deadline, and by how much the guardian may act before any of them.
+my ($guarded, $may_be_early) = (0, 0);
 # The time up to which each resource's deadlines are enforced, and the same without holds.
 my %enforced;
 my $all_enforced = 0;
+# The deadline of each resource that was enforced ahead of its time. An earlier one is still open.
+my %enforced_early;
 
 sub begin {
     ($run, my $now) = @_;
     %enforced = map { @$_ } grep { $_->[1] <= $now } map { [split] } lines("$run/enforced");
-    $deadlines = record("$run/deadline") or die "$run/deadline: $!\n";
+    $deadlines = record("$run/deadline");
 }
 
 # Opens a file of two equal lines, which may be overwritten at any time.
@@ -58,16 +63,18 @@ sub numbers {
 }
 
 # Reads the orders. The daemon writes the holds first. Until it has written the base too, the holds supply it:
-# with the old base, a resource that is being resumed would be overdue.
+# with the old base, a resource that is being resumed would be overdue. Returns whether the holds have changed.
 sub look {
+    my $before = $inode;
     my @numbers;
     for (1 .. TRIES) {
-        @numbers = numbers($deadlines);
+        @numbers = $deadlines ? numbers($deadlines) : (0, 0, 0);
         last if ((stat "$run/holds")[1] // 0) == $inode;
         read_holds();
     }
     ($base, $pid, $start) = "@numbers" eq $replaced ? @own : @numbers;
     $is_listed = @own && $start == $own[2];
+    return $inode != $before;
 }
 
 # The file stays open, so that no later one gets its inode.
@@ -79,8 +86,9 @@ sub read_holds {
         $replaced = join ' ', split ' ', <$file>;
         @own = split ' ', <$file>;
         while (my $line = <$file>) {
-            my ($resource, $how, @times) = split ' ', $line, 5;
-            push @holds, [ $resource, $how, map { $_ eq '-' ? NEVER : $_ } @times[ 0, 1 ] ];
+            my ($resource, $how, @times) = split ' ', $line;
+            my $slack = @times > 9 ? ($times[9] - $times[7]) / 1_000_000 : 0;
+            push @holds, [ $resource, $how, (map { $_ eq '-' ? NEVER : $_ } @times[ 0, 1 ]), $slack ];
         }
     }
     find_earliest();
@@ -88,7 +96,10 @@ sub read_holds {
 
 sub find_earliest {
     ($latest, $after_base) = (NEVER, NEVER);
-    for my $hold (@holds) {
+    my @guarded = grep { $_->[2] < NEVER || $_->[3] < NEVER } @holds;
+    ($guarded, $may_be_early) = (scalar @guarded, @guarded ? NEVER : 0);
+    for my $hold (@guarded) {
+        $may_be_early = $hold->[4] if $hold->[4] < $may_be_early;
         $latest = $hold->[2] if $hold->[2] < $latest;
         $after_base = $hold->[3] if $hold->[3] < $after_base;
     }
@@ -101,7 +112,17 @@ sub due_at {
 
 sub is_open {
     my ($hold) = @_;
-    return due_at(@$hold[ 2, 3 ]) > ($enforced{ $hold->[0] } // -(NEVER));
+    my $due = due_at(@$hold[ 2, 3 ]);
+    return $due > ($enforced{ $hold->[0] } // -(NEVER)) && $due != ($enforced_early{ $hold->[0] } // -(NEVER));
+}
+
+sub guarded {
+    return $is_listed ? ($guarded, $may_be_early) : (0, 0);
+}
+
+# Pairs of a resource and its deadline, for those that have one.
+sub deadlines {
+    return map { @$_ } grep { $_->[1] < NEVER } map { [ $_->[0], due_at(@$_[ 2, 3 ]) ] } $is_listed ? @holds : ();
 }
 
 # The daemon's pid and start ticks.
@@ -123,17 +144,23 @@ sub next_deadline {
     return $next;
 }
 
-# Takes what is due: a test for the resources to kill, and the resources to pause.
-sub take_due {
+# Takes the one deadline of an earlier release, and returns a test for the resources to kill. Nothing if there
+# are holds.
+sub take_unlisted {
     my ($now) = @_;
-    if (!$is_listed) {
-        $all_enforced = $now;
-        my %exempt = map { $_ => 1 } lines("$run/exempt");
-        return sub { !$exempt{ $_[0] } };
-    }
-    my %due = map { $_->[0] => $_->[1] } grep { is_open($_) && due_at(@$_[ 2, 3 ]) <= $now } @holds;
-    $enforced{$_} = $now for keys %due;
-    return (sub { ($due{ $_[0] } // '') eq 'kill' }, sort grep { $due{$_} eq 'pause' } keys %due);
+    return if $is_listed;
+    $all_enforced = $now;
+    my %exempt = map { $_ => 1 } lines("$run/exempt");
+    return sub { !$exempt{ $_[0] } };
+}
+
+# Takes what is due within the lead, each as [RESOURCE, HOW, DEADLINE].
+sub take_due {
+    my ($now, $lead) = @_;
+    my @due = grep { $_->[2] <= $now + $lead }
+        map { [ @$_[ 0, 1 ], due_at(@$_[ 2, 3 ]) ] } grep { is_open($_) } @holds;
+    ($enforced{ $_->[0] }, $enforced_early{ $_->[0] }) = ($now, $_->[2]) for @due;
+    return @due;
 }
 
 # Call this when what was due has been enforced.

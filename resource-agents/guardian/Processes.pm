@@ -1,22 +1,23 @@
-# Finds, freezes and kills the processes of resources. $is_meant is a test of a resource's name.
+# Finds the processes of resources. Only search() looks at the machine's other processes.
 #
 # The run folder contains:
-#   operations/*             the /proc stat line of each running agent
-#   services/RESOURCE        "PID START-TICKS" of services that cannot be found through their agent's environment
-#                            marks, session or control group
+#   operations/*             the /proc stat line of each running agent. The name ends in @RESOURCE if it has one.
+#   services/RESOURCE        "PID START-TICKS" of the service in the agent's pid file
 #   services-begun/RESOURCE  "SINCE-TICKS PID-FILE" while the agent may be starting such a service
+#   starts/RESOURCE          "LAST-PID FORKS": the kernel's counters when the resource's last start began
+#   outside/RESOURCE         exists if the daemon could not move a process into the resource's control group
 package Processes;
 use strict;
 use warnings;
-use Files qw(entries lines name_of put those_of);
-use constant ROUNDS => 20;
-# How long a killed agent may take to end, in ms.
-use constant ENDING_LIMIT => 5;
+use Files qw(entries lines name_of);
+# Pids are given out in a circle. With fewer forks than this part of it, the kernel has not gone round.
+use constant PART_OF_A_ROUND => 8;
 
-my ($run, $token, $cgroups);
+my ($run, $token);
 
 sub begin {
-    ($run, $token, $cgroups) = @_;
+    ($run, $token) = @_;
+    return;
 }
 
 sub stat_of {
@@ -38,166 +39,107 @@ sub runs {
 
 # Whether the process of a /proc stat line still runs.
 sub still_runs {
-    my ($pid, $rest) = $_[0] =~ /^(\d+) .*\) (.*)$/ or return 0;
+    my ($line) = @_;
+    my ($pid, $rest) = $line =~ /^(\d+) .*\) (.*)$/ or return 0;
     return runs($pid, (split ' ', $rest)[19] // 0);
 }
 
-sub groups {
-    my ($is_meant) = @_;
-    return $cgroups eq '-' ? () : grep { -d } those_of($is_meant, $cgroups);
+# The number of the machine's processes, which /proc has as its number of links.
+sub count {
+    return (stat '/proc')[3] // 0;
 }
 
-# The processes of a control group and of its subgroups.
-sub members {
-    my ($group) = @_;
-    return (lines("$group/cgroup.procs"), map { members($_) } grep { -d } entries($group));
-}
-
-# Kills the control groups' processes. A frozen one is thawed only afterwards, for the agent's stop.
-sub kill_groups {
-    my @groups = groups(@_);
-    my %killed;
-    for (1 .. ROUNDS) {
-        my @found = grep { stat_of($_) } map { members($_) } @groups;
-        last if !@found;
-        # Kill each whole group, including processes being forked. Needs Linux 5.14 or later.
-        put("$_/cgroup.kill", '1') for @groups;
-        kill 'KILL', @found;
-        @killed{@found} = ();
-        select(undef, undef, undef, 0.002);
+# Kills the running agents of these resources, with their process groups.
+sub kill_agents {
+    my %meant = map { $_ => 1 } @_;
+    for my $record (grep { /@([^@\/]+)$/ && $meant{$1} } entries("$run/operations")) {
+        kill 'KILL', map { -(split ' ')[0] } grep { still_runs($_) } lines($record);
     }
-    put("$_/cgroup.freeze", '0') for @groups;
-    return scalar keys %killed;
+    return;
 }
 
-# Kills the processes with our environment marks and the detached services, with their children and the
-# sessions that they lead. Repeats until none is left.
-sub kill_all {
-    my ($is_meant, $services) = @_;
-    my %killed;
-    for (1 .. ROUNDS) {
-        my @found = keys %{ owners($is_meant, $services, \%killed) };
-        last if !@found;
-        kill 'KILL', @found;
-        $killed{$_} = 1 for @found;
-        select(undef, undef, undef, 0.002);
-    }
-    return scalar keys %killed;
+# The recorded services of a resource that still run.
+sub recorded {
+    my ($resource) = @_;
+    return map { $_->[0] } grep { runs(@$_) } map { [split] } lines("$run/services/$resource");
 }
 
-# The resource of each process that is found from marks, detached services and the $known processes.
-sub owners {
-    my ($is_meant, $services, $known) = @_;
-    my %all;
-    opendir(my $proc, '/proc') or return {};
-    for my $entry (grep { /^\d+$/ && $_ != $$ } readdir $proc) {
-        my $stat = stat_of($entry) or next;
-        $all{$entry} = $stat;
+sub is_known_outside {
+    my ($resource) = @_;
+    return -e "$run/outside/$resource";
+}
+
+sub is_any_known_outside {
+    return scalar(my @all = entries("$run/outside"));
+}
+
+# What is known of the resource's running start, or nothing if none runs.
+sub start_of {
+    my ($resource) = @_;
+    return if !-e "$run/services-begun/$resource";
+    my ($last_pid, $forks) = map { split ' ' } lines("$run/starts/$resource");
+    return { last_pid => $last_pid, forks => $forks, pid_files => [ lines("$run/services-begun/$resource") ] };
+}
+
+# The processes in the pid files of a start, unless they are older than it. The files' disk may hang.
+sub in_pid_files {
+    my ($start) = @_;
+    my @found;
+    for my $line (@{ $start->{pid_files} }) {
+        my ($since, $file) = split ' ', $line, 2;
+        my ($pid) = map { /^\s*(\d+)\s*$/ } (lines($file))[0] // '';
+        my $stat = defined $pid && stat_of($pid);
+        push @found, $pid if $stat && $stat->{start} >= $since;
     }
-    my %found = (%$known, $services->($is_meant, \%all));
-    for my $pid (keys %all) {
+    return @found;
+}
+
+sub all {
+    opendir(my $proc, '/proc') or return;
+    return grep { /^\d+$/ && $_ != $$ } readdir $proc;
+}
+
+# The processes that may have begun since one of these starts began. All others are none of theirs.
+sub since {
+    my @starts = @_;
+    my @all = all();
+    my ($last, $most) = map { (lines("/proc/sys/kernel/$_"))[0] } qw(ns_last_pid pid_max);
+    my ($forks) = map { /^processes (\d+)/ } lines('/proc/stat');
+    return @all if grep { !defined } $last, $most, $forks, map { $_->{forks} } @starts;
+    my ($first) = sort { $a->{forks} <=> $b->{forks} } @starts;
+    return @all if $forks - $first->{forks} > $most / PART_OF_A_ROUND;
+    my ($span) = sort { $b <=> $a } map { ($last - $_->{last_pid}) % $most } @starts;
+    return grep { ($last - $_) % $most < $span } @all;
+}
+
+# The resource of each of the pids that has our marks, is known, descends from such a process, or is in a session
+# that one leads. $known maps pids to resources, and $is_meant is a test of a resource's name.
+sub search {
+    my ($is_meant, $known, @pids) = @_;
+    my @alive = map { stat_of($_) } @pids;
+    my %found = %$known;
+    for my $pid (map { $_->{pid} } @alive) {
         my $resource = mark_of($pid);
         $found{$pid} = $resource if defined $resource && $is_meant->($resource);
     }
     my $before;
     do {
         $before = keys %found;
-        for my $stat (values %all) {
+        for my $stat (@alive) {
             my $resource = $found{ $stat->{parent} } // $found{ $stat->{session} } // next;
             $found{ $stat->{pid} } //= $resource;
         }
     } while (keys %found > $before);
-    return { map { $_ => $found{$_} } grep { $all{$_} } keys %found };
+    return map { $_ => $found{$_} } grep { defined $found{$_} } map { $_->{pid} } @alive;
 }
 
 sub mark_of {
     my ($of) = @_;
     open(my $file, '<', "/proc/$of/environ") or return;
-    local $/;
+    local $/ = undef;
     my $text = <$file> // return;
     return if index("\0$text\0", "\0QUORATE_NODE=$token\0") < 0;
-    return "\0$text" =~ /\0QUORATE_RESOURCE=([^\0]*)/ ? $1 : undef;
-}
-
-# The detached services that the daemon recorded, as pairs of pid and resource.
-sub noted_services {
-    my ($is_meant, $all) = @_;
-    my @found;
-    for my $file (those_of($is_meant, "$run/services")) {
-        for my $line (lines($file)) {
-            my ($pid, $start) = split ' ', $line;
-            push @found, $pid, name_of($file) if $all->{$pid} && $all->{$pid}{start} == $start;
-        }
-    }
-    return @found;
-}
-
-# The same for agents that are still running. Their pid files may be stale.
-sub begun_services {
-    my ($is_meant, $all) = @_;
-    my @found;
-    for my $note (those_of($is_meant, "$run/services-begun")) {
-        for my $line (lines($note)) {
-            my ($since, $file) = split ' ', $line, 2;
-            my ($pid) = map { /^\s*(\d+)\s*$/ } (lines($file))[0] // '';
-            push @found, $pid, name_of($note) if defined $pid && $all->{$pid} && $all->{$pid}{start} >= $since;
-        }
-    }
-    return @found;
-}
-
-# A live daemon first records a service, then removes its "begun" file. Reading in the opposite order always
-# finds one of the two.
-sub new_services {
-    return (begun_services(@_), noted_services(@_));
-}
-
-# Kills the running agents, with their process groups.
-sub kill_agents {
-    my ($is_meant) = @_;
-    for my $line (grep { still_runs($_) } map { lines($_) } entries("$run/operations")) {
-        my ($pid) = split ' ', $line;
-        my $resource = mark_of($pid);
-        kill 'KILL', -$pid if defined $resource && $is_meant->($resource);
-    }
-}
-
-# Asks the kernel to freeze the resource. Returns false if that is impossible.
-sub freeze {
-    my ($resource) = @_;
-    return 0 if $cgroups eq '-';
-    mkdir "$cgroups/$resource";
-    return put("$cgroups/$resource/cgroup.freeze", '1');
-}
-
-sub is_frozen {
-    my ($resource) = @_;
-    return scalar grep { $_ eq 'frozen 1' } lines("$cgroups/$resource/cgroup.events");
-}
-
-# Those of the resources that have a process outside their control group. An agent that was just killed has left
-# its group a moment before it is gone, so the search is repeated if all such processes end that soon.
-sub escaped {
-    my %outside = outside(@_);
-    for (1 .. ENDING_LIMIT) {
-        last if !%outside;
-        select(undef, undef, undef, 0.001);
-        next if grep { stat_of($_) } keys %outside;
-        %outside = outside(@_);
-        last;
-    }
-    return values %outside;
-}
-
-# The processes of the resources that are outside their control group, as pairs of pid and resource.
-sub outside {
-    my %meant = map { $_ => 1 } @_;
-    my %inside;
-    for my $resource (keys %meant) {
-        $inside{$_} = $resource for members("$cgroups/$resource");
-    }
-    my $owners = owners(sub { $meant{ $_[0] } }, \&noted_services, \%inside);
-    return map { $_ => $owners->{$_} } grep { ($inside{$_} // '') ne $owners->{$_} } keys %$owners;
+    return "\0$text" =~ /\0QUORATE_RESOURCE=([^\0]*)/ ? $1 : ();
 }
 
 1;

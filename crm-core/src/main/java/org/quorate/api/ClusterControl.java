@@ -15,6 +15,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Owners;
 import org.quorate.state.Voter;
+import org.quorate.status.GuardianTiming;
 
 /**
  * The daemon's interface to the control API. All methods are thread-safe, return at once and do not throw.
@@ -28,10 +29,18 @@ public interface ClusterControl extends ClusterView {
     /** This daemon's scheduling delays and timing margins. */
     Punctuality punctuality();
 
+    /** What this node's guardian says of its own timing; empty if it has said nothing. */
+    default Optional<GuardianTiming> guardianTiming() {
+        return Optional.empty();
+    }
+
     @Override
     default List<String> notes() {
-        var notes = new ArrayList<>(
-                PunctualityJson.advice(punctuality(), Owners.timings(state().configuration())));
+        var timings = Owners.timings(state().configuration());
+        var punctuality = punctuality();
+        var notes = new ArrayList<>(PunctualityJson.advice(punctuality, timings));
+        guardianTiming().ifPresent(guardian -> notes
+                .addAll(GuardianAdvice.of(guardian, punctuality.heartbeats().urgency(), timings)));
         history().trouble().ifPresent(why -> notes.add("this node records no history: " + why));
         return notes;
     }

@@ -62,7 +62,7 @@ public final class MetricsServer {
     private Response response() {
         var metrics = new Metrics(StatusMaking.of(control, Instant.now()), LocalClusters.shown(control),
                 control.punctuality().heartbeats(),
-                control.history().failovers(), control.keys().certificate());
+                control.history().failovers(), control.keys().certificate(), control.guardianTiming());
         return new Response(Reply.OK, "text/plain; version=0.0.4; charset=utf-8", metrics.text(), List.of());
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
 import org.quorate.model.Durations;
 import org.quorate.model.EnumWords;
+import org.quorate.status.GuardianTiming;
 
 /** The daemon's timing figures as JSON, and advice on how to improve them. */
 final class PunctualityJson {
@@ -36,6 +37,13 @@ final class PunctualityJson {
                         .put("node", gap.getKey().value()).put("gap", millis(gap.getValue())).done()))
                 .put("leasesEnded", heartbeats.leasesEnded())
                 .put("leaderChanges", heartbeats.leaderChanges());
+    }
+
+    static Json of(GuardianTiming guardian, Timings inForce) {
+        var fields = object().put("priority", EnumWords.word(guardian.priority()))
+                .put("lockedInMemory", guardian.isLockedInMemory()).put("takes", millis(guardian.takes()));
+        guardian.worstMargin(inForce).ifPresent(margin -> fields.put("worstMargin", millis(margin)));
+        return fields.done();
     }
 
     private static String millis(Duration duration) {

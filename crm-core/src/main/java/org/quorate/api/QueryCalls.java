@@ -19,6 +19,7 @@ import org.quorate.history.ActionWords;
 import org.quorate.model.AgentName;
 import org.quorate.model.Suggestion;
 import org.quorate.state.ConfigurationChange;
+import org.quorate.state.Owners;
 
 /** The read-only API calls. */
 final class QueryCalls {
@@ -53,7 +54,10 @@ final class QueryCalls {
 
     Reply metrics(Call call) {
         call.onlyQuery();
-        return Reply.ok(PunctualityJson.of(control.punctuality()));
+        var fields = PunctualityJson.of(control.punctuality());
+        control.guardianTiming().ifPresent(guardian -> fields.put("guardian",
+                PunctualityJson.of(guardian, Owners.timings(control.state().configuration()))));
+        return Reply.ok(fields);
     }
 
     Reply cib(Call call) {

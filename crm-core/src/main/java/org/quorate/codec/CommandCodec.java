@@ -64,6 +64,10 @@ public final class CommandCodec {
             case Command.SilenceNoted(var node, var since, var silence, var at) -> fields("silence-noted", at)
                     .put("node", node.value()).put("since", since).put("silence", Values.nanos(silence))
                     .done();
+            case Command.AllowanceAsked(var node, var incarnation, var length, var at) ->
+                fields("allowance-asked", at).put("node", node.value())
+                        .put("incarnation", incarnation.value())
+                        .put("length", Values.nanos(length)).done();
             case Command.AdoptTransition(var transition, var at) -> fields("adopt-transition", at)
                     .put("transition", TransitionJson.json(transition)).done();
             case Command.ActionResult result -> json(result);
@@ -183,6 +187,8 @@ public final class CommandCodec {
                     in.list("unguarded", Values::resource), at);
             case "silence-noted" -> new Command.SilenceNoted(Values.node(in, "node"), in.whole("since"),
                     Values.nanos(in, "silence"), at);
+            case "allowance-asked" -> new Command.AllowanceAsked(Values.node(in, "node"),
+                    Values.incarnation(in, "incarnation"), Values.nanos(in, "length"), at);
             case "adopt-transition" ->
                 new Command.AdoptTransition(TransitionJson.transition(in.field("transition")), at);
             case "action-result" -> result(in);

@@ -1,6 +1,5 @@
 package org.quorate.codec;
 
-import org.quorate.state.Access;
 import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
@@ -18,6 +17,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.EnumWords;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.state.Access;
+import org.quorate.state.Allowances;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ConfigurationChange.Origin;
@@ -42,6 +43,8 @@ public final class StateCodec {
     private static final int FORMAT_OF_GRACES = 2;
     /** The format of a pair, and of a log that one voter has continued alone. */
     private static final int FORMAT_OF_PAIRS = 3;
+    /** The format of a state in which a node has more time than the isolation budget. */
+    private static final int FORMAT_OF_ALLOWANCES = 4;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -105,6 +108,9 @@ public final class StateCodec {
     }
 
     private static int format(ClusterState state) {
+        if (Allowances.areInUse(state)) {
+            return FORMAT_OF_ALLOWANCES;
+        }
         if (state.voters().isBeyondGraces()) {
             return FORMAT_OF_PAIRS;
         }
@@ -167,9 +173,10 @@ public final class StateCodec {
     }
 
     private static void checkFormat(JsonAt format) {
-        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_PAIRS) {
-            throw format.wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_PAIRS + ", not "
-                    + format.whole());
+        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_ALLOWANCES) {
+            throw format
+                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_ALLOWANCES + ", not "
+                            + format.whole());
         }
     }
 

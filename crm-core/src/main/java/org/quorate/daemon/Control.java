@@ -29,6 +29,7 @@ import org.quorate.codec.OutcomeCodec;
 import org.quorate.daemon.enrolment.EnrolmentDesk;
 import org.quorate.dc.Deputy;
 import org.quorate.decision.Explain;
+import org.quorate.executor.Guardian;
 import org.quorate.executor.Pauses;
 import org.quorate.history.EntryNotes;
 import org.quorate.membership.NodeName;
@@ -45,6 +46,7 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
+import org.quorate.status.GuardianTiming;
 
 /** Implements {@link ClusterControl} for this daemon. */
 final class Control implements ClusterControl {
@@ -172,6 +174,11 @@ final class Control implements ClusterControl {
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
         return notes;
+    }
+
+    @Override
+    public Optional<GuardianTiming> guardianTiming() {
+        return Guardian.timing(settings.folders().run());
     }
 
     @Override

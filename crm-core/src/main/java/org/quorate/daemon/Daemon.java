@@ -20,10 +20,12 @@ import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.dc.DcState;
+import org.quorate.executor.CgroupMount;
 import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.Pauses;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
@@ -102,7 +104,7 @@ final class Daemon implements AutoCloseable {
                 settings.security(), detection.atStart());
         var keys = voter.keys(settings.cluster());
         var vault = new ClusterVault(() -> keys.held().sealingSecrets());
-        executor = LocalExecutor.open(ExecutorSetUp.of(settings), vault, reportsTo(sink));
+        executor = openExecutor(settings, vault, sink);
         machine = new MachineChecks(settings);
         inquiries = new InquiryDesk(life, executor.validations(), this::findings, this::log);
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
@@ -133,7 +135,7 @@ final class Daemon implements AutoCloseable {
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
                 () -> keys.held().keyring().restricted());
-        guardian.keep(loop::mustEnd);
+        followGuardian(toLoop);
         var identity = new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot());
         pair = pairKeeper(identity, toLoop);
         control = new Control(settings, new Control.Parts(replicated, membership,
@@ -149,6 +151,20 @@ final class Daemon implements AutoCloseable {
         startThreads();
         api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
         ports = openPorts();
+    }
+
+    private static LocalExecutor openExecutor(DaemonSettings settings, ClusterVault vault,
+            AtomicReference<Effects> sink) throws IOException {
+        if (settings.tracking() == ExecutorSettings.Tracking.CGROUPS) {
+            CgroupMount.provide(settings.folders().run());
+        }
+        return LocalExecutor.open(ExecutorSetUp.of(settings), vault, reportsTo(sink));
+    }
+
+    private void followGuardian(Inbox toLoop) {
+        guardian.keep(loop::mustEnd);
+        executor.pauses()
+                .tell(new Pauses.Listener(id -> toLoop.accept(new NodeEvent.Closed(id)), loop::mustEnd));
     }
 
     private static LocalExecutor.Reports reportsTo(AtomicReference<Effects> sink) {

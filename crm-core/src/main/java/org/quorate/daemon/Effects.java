@@ -31,6 +31,7 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.state.ActionId;
+import org.quorate.state.Allowances;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,7 @@ final class Effects {
     /** The furthest possible deadline: the longest lease plus the longest budget. */
     private static final long LONGEST_GUARD = Duration.ofMinutes(11).toNanos();
 
+    private final NodeName self;
     private final ReplicatedState replicated;
     private final Parts parts;
     private final LogEffects log;
@@ -72,6 +74,7 @@ final class Effects {
 
     Effects(NodeName self, ReplicatedState replicated, Parts parts) {
         log = new LogEffects(self, parts.membership(), parts.admission(), parts.inbox(), outputs);
+        this.self = self;
         this.replicated = replicated;
         this.parts = parts;
         guardUsed = new RecentWorst(parts.membership().clock().nanos());
@@ -146,12 +149,12 @@ final class Effects {
         }
     }
 
-    /** Refuses to start or promote if this process has stalled beyond its deadline. */
+    /** A daemon that has failed brings nothing up. It may have no guardian, or one with outdated orders. */
     private void run(ActionId action, AgentCall call) {
-        if (call.action().activates() && isTooLateFor(call)) {
-            parts.inbox().accept(new NodeEvent.ActionEnded(action,
-                    new AgentOutcome.CouldNotRun("this node stalled for longer than its lease"),
-                    Duration.ZERO));
+        if (call.action().activates() && !failure().isEmpty()) {
+            parts.inbox().accept(
+                    new NodeEvent.ActionEnded(action, new AgentOutcome.CouldNotRun(failure()),
+                            Duration.ZERO));
             return;
         }
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
@@ -166,18 +169,11 @@ final class Effects {
     private void resume(AgentCall start) {
         Consumer<Boolean> answer = runs -> parts.inbox()
                 .accept(new NodeEvent.Resumed(new ResourceId(start.resource()), runs));
-        if (isTooLateFor(start)) {
+        if (!failure().isEmpty()) {
             answer.accept(false);
         } else {
             parts.executor().pauses().resume(start, answer);
         }
-    }
-
-    /** A daemon that has failed may have no guardian, or one with outdated orders. */
-    private boolean isTooLateFor(AgentCall call) {
-        long now = parts.membership().clock().nanos();
-        return !failure().isEmpty()
-                || parts.guardian().orders().isTooLateFor(new ResourceId(call.resource()), now);
     }
 
     private void instruct(GuardOrders changed) {
@@ -187,6 +183,7 @@ final class Effects {
             guardUsed.add(LONGEST_GUARD - (orders.base() - now), now);
         }
         try {
+            parts.executor().expect(changed);
             parts.guardian().instruct(changed);
             parts.endings().follow(changed);
             parts.executor().follow(changed);
@@ -194,6 +191,9 @@ final class Effects {
             // The guardian keeps the previous orders, which cover all that has begun.
             failWithin(Duration.ZERO, "the guardian's orders cannot be written: " + e.getMessage());
         }
+        parts.guardian().timing()
+                .flatMap(timing -> Allowances.toAskFor(replicated.current(), self, timing.takes()))
+                .ifPresent(length -> parts.inbox().accept(new NodeEvent.AllowanceNeeded(length)));
     }
 
     /**

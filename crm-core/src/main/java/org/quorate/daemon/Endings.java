@@ -89,6 +89,7 @@ final class Endings {
             return false;
         }
         boolean hasEscaped = executor.escapes().look(resource.value());
+        executor.confinement().keep(resource.value());
         if (need(resource.value()) != NeedsReset.NEVER) {
             return !arm(resource);
         }

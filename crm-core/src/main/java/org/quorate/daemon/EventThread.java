@@ -9,7 +9,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.ThreadPriority;
@@ -39,9 +38,6 @@ final class EventThread<E> implements AutoCloseable {
     private final RecentWorst delay;
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
     private long wake = NEVER;
-    /** Whether the thread has asked to rest, and nothing was queued since. */
-    private volatile boolean isResting;
-    private @Nullable Waiting<E> deferred;
 
     /**
      * The thread's callbacks. None may block.
@@ -52,7 +48,7 @@ final class EventThread<E> implements AutoCloseable {
      */
     record Work<E>(Supplier<ThreadPriority> priority, Consumer<List<E>> events, E woken) {}
 
-    private record Waiting<E>(E event, long since, boolean isDeferred) {}
+    private record Waiting<E>(E event, long since) {}
 
     EventThread(String name, BootClock clock, Work<E> work) {
         this.clock = clock;
@@ -67,37 +63,13 @@ final class EventThread<E> implements AutoCloseable {
 
     /** Queues an event. Thread-safe. */
     void offer(E event) {
-        isResting = false;
-        enqueue(new Waiting<>(event, clock.nanos(), false));
-        LockSupport.unpark(thread);
-    }
-
-    /**
-     * Queues an event that does not wake a {@linkplain #rest resting} thread. It then replaces the last such
-     * event, and is handled just before the next other one. For one calling thread only.
-     */
-    void offerUnlessResting(E event) {
-        var waiting = new Waiting<>(event, clock.nanos(), isResting);
-        enqueue(waiting);
-        if (!isResting) {
-            LockSupport.unpark(thread);
-        } else if (deferred != null && queue.remove(deferred)) {
-            queued.decrementAndGet();
-        }
-        deferred = waiting;
-    }
-
-    /** Begins a rest, unless an event waits. For this thread only, with no timer set. */
-    void rest() {
-        isResting = queue.isEmpty();
-    }
-
-    private void enqueue(Waiting<E> waiting) {
+        var waiting = new Waiting<>(event, clock.nanos());
         if (queued.incrementAndGet() > LONGEST_QUEUE) {
             Crash.end(thread, new IllegalStateException(
                     thread.getName() + " is stuck: " + LONGEST_QUEUE + " events are queued"));
         }
         queue.add(waiting);
+        LockSupport.unpark(thread);
     }
 
     /** Sets or replaces the timer. For this thread only. */
@@ -145,7 +117,6 @@ final class EventThread<E> implements AutoCloseable {
         while (queue.isEmpty() && !thread.isInterrupted() && clock.nanos() < wake) {
             LockSupport.parkNanos(Math.min(wake - clock.nanos(), LONGEST_WAIT.toNanos()));
         }
-        isResting = false;
     }
 
     private List<E> batch() {
@@ -156,7 +127,7 @@ final class EventThread<E> implements AutoCloseable {
                 : null) {
             queued.decrementAndGet();
             events.add(next.event());
-            if (!next.isDeferred() && next.since() < begun) {
+            if (next.since() < begun) {
                 delay.add(begun - next.since(), begun);
             }
         }

@@ -76,6 +76,16 @@ final class Isolator {
         }
     }
 
+    /** The guardian begins earlier if it has much to do, and may then cut a stop short. */
+    private static Ending ending(AgentOutcome outcome) {
+        if (outcome.equals(Pauses.STRUCK)) {
+            return Ending.LATE;
+        }
+        return outcome instanceof AgentOutcome.Exited(var code, _, _) && code == ExitCode.OK
+                ? Ending.SUCCEEDED
+                : Ending.FAILED;
+    }
+
     private static String told(String resource, String why, Pauses.Killed killed) {
         var how = "killed, as " + why + ": " + killed.processes() + " processes ended, " + killed.addresses()
                 + " addresses removed";
@@ -168,9 +178,7 @@ final class Isolator {
             executor.runner().run(ticket, rest.getFirst());
             for (; left > 0; left = timeFor(rest)) {
                 try {
-                    return ended.get(left,
-                            TimeUnit.NANOSECONDS) instanceof AgentOutcome.Exited(var code, _, _)
-                            && code == ExitCode.OK ? Ending.SUCCEEDED : Ending.FAILED;
+                    return ending(ended.get(left, TimeUnit.NANOSECONDS));
                 } catch (TimeoutException _) {
                     // The deadline may have been postponed.
                 } catch (ExecutionException _) {

@@ -34,7 +34,7 @@ final class Loop implements AutoCloseable {
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
-    private volatile NodeController.Step last;
+    private volatile LocalState local;
     private Gathering gathering = Gathering.NONE;
     /** When the last step has asked to be woken. */
     private long wakeAt = Long.MAX_VALUE;
@@ -52,7 +52,7 @@ final class Loop implements AutoCloseable {
     }
 
     Loop(LocalState local, ReplicatedState replicated, Effects effects, BootClock clock) {
-        last = NodeController.Step.before(local);
+        this.local = local;
         this.replicated = replicated;
         this.effects = effects;
         this.clock = clock;
@@ -67,11 +67,7 @@ final class Loop implements AutoCloseable {
 
     /** Queues an event. Thread-safe. */
     void offer(NodeEvent event) {
-        if (event instanceof NodeEvent.LeaseHeld) {
-            thread.offerUnlessResting(new News.Heard(event));
-        } else {
-            thread.offer(new News.Heard(event));
-        }
+        thread.offer(new News.Heard(event));
     }
 
     /** Makes the loop read the newest state. Thread-safe. */
@@ -103,7 +99,7 @@ final class Loop implements AutoCloseable {
                     events.add(new NodeEvent.LeaveAsked());
                     handle(events);
                     events.clear();
-                    handle(List.of(new NodeEvent.LeaseEnded(last.state().mine(), why)));
+                    handle(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
                     effects.fail(why);
                 }
             }
@@ -112,18 +108,17 @@ final class Loop implements AutoCloseable {
     }
 
     private void handle(List<NodeEvent> events) {
-        var split = gathering.with(events, last.state(), clock.nanos());
+        var split = gathering.with(events, local, clock.nanos());
         gathering = split.waiting();
-        boolean isAtRest = !split.due().isEmpty() && step(split.due());
-        thread.wakeAt(Math.min(wakeAt, gathering.untilBootNanos()));
-        if (isAtRest && gathering.events().isEmpty()) {
-            thread.rest();
+        if (!split.due().isEmpty()) {
+            step(split.due());
         }
+        thread.wakeAt(Math.min(wakeAt, gathering.untilBootNanos()));
     }
 
     /** Whether the node is ending its membership on request. Thread-safe. */
     boolean isLeaving() {
-        var phase = last.state().phase();
+        var phase = local.phase();
         return !(phase instanceof LocalState.Phase.Joining)
                 && !(phase instanceof LocalState.Phase.In(_, var intent)
                         && intent != LocalState.Intent.LEAVE);
@@ -131,7 +126,7 @@ final class Loop implements AutoCloseable {
 
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */
     SortedMap<ResourceId, ResourceOnNode> served() {
-        return last.state().stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
+        return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
     }
 
     /** The loop's scheduling priority. Thread-safe. */
@@ -144,10 +139,9 @@ final class Loop implements AutoCloseable {
         return thread.delay();
     }
 
-    /** Returns whether the node is then at rest. */
-    private boolean step(List<NodeEvent> events) {
-        var step = NodeController.step(last, events, new Now(Instant.now(), clock.nanos()));
-        last = step;
+    private void step(List<NodeEvent> events) {
+        var step = NodeController.step(local, events, new Now(Instant.now(), clock.nanos()));
+        local = step.state();
         wakeAt = Long.MAX_VALUE;
         for (var effect : step.effects()) {
             switch (effect) {
@@ -156,7 +150,6 @@ final class Loop implements AutoCloseable {
                 default -> effects.perform(effect);
             }
         }
-        return step.pace() == NodeController.Pace.AT_REST;
     }
 
     @Override

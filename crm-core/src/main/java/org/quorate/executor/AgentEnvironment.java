@@ -16,6 +16,12 @@ final class AgentEnvironment {
     static final String NODE_MARK = "QUORATE_NODE";
     /** The control group that the process enters before it executes the agent. */
     static final String CGROUP = "QUORATE_CGROUP";
+    /**
+     * What must not exist when the process has entered that group. Only calls that bring something up have
+     * it.
+     */
+    static final String CLOSED = "QUORATE_CLOSED";
+
     /** Agents set promotion scores with {@code crm_attribute -p} from feature set 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";
     static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
@@ -37,6 +43,10 @@ final class AgentEnvironment {
         var environment = common();
         environment.put(RESOURCE_MARK, call.resource());
         cgroups.of(call.resource()).ifPresent(group -> environment.put(CGROUP, group.toString()));
+        if (ResourceTraces.mayBringUp(call)) {
+            environment.put(CLOSED,
+                    new Closings(settings.folders().run()).folder(call.resource()).toString());
+        }
         if (call.agent().isOcf()) {
             ocf(environment, call.resource(), call.agent());
             call.parameters().forEach((name, value) -> environment

@@ -53,6 +53,10 @@ final class AgentLauncher {
                 Duration.ofSeconds(5), new AgentRun());
     }
 
+    Closings closings() {
+        return new Closings(settings.folders().run());
+    }
+
     AgentFiles files() {
         return files;
     }
@@ -157,26 +161,6 @@ final class AgentLauncher {
         if (run.isCancelled()) {
             return new Ended.NotStarted("cancelled");
         }
-        try {
-            return AgentThreads.call(() -> launchHere(spawn, timeout, run, kept));
-        } catch (IOException e) {
-            return notStarted(e);
-        } catch (InterruptedException e) {
-            return interrupted(run);
-        }
-    }
-
-    private static Ended notStarted(IOException why) {
-        return new Ended.NotStarted("cannot start a process: " + why.getMessage());
-    }
-
-    private static Ended interrupted(AgentRun run) {
-        run.cancel();
-        Thread.currentThread().interrupt();
-        return new Ended.NotStarted("the executor was shut down");
-    }
-
-    private Ended launchHere(AgentProcess.Spawn spawn, Duration timeout, AgentRun run, int kept) {
         var out = output.open("out", kept);
         var error = output.open("err", kept);
         try {
@@ -188,9 +172,11 @@ final class AgentLauncher {
         } catch (Unsealing.SealedElsewhere e) {
             return new Ended.NotStarted(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return notStarted(e);
+            return new Ended.NotStarted("cannot start a process: " + e.getMessage());
         } catch (InterruptedException e) {
-            return interrupted(run);
+            run.cancel();
+            Thread.currentThread().interrupt();
+            return new Ended.NotStarted("the executor was shut down");
         } finally {
             output.close(out);
             output.close(error);

@@ -53,9 +53,11 @@ final class AgentProcess {
         this.outputs = outputs;
     }
 
-    /** Starts the process. The file {@code record} identifies it while it runs. */
-    static AgentProcess start(Spawn spawn, Path record, ExecutorSettings settings, AgentOutput out,
+    /** Starts the process. A file with that unique name, and its resource's, identifies it while it runs. */
+    static AgentProcess start(Spawn spawn, Path unique, ExecutorSettings settings, AgentOutput out,
             AgentOutput error) throws IOException {
+        var resource = spawn.environment().get(AgentEnvironment.RESOURCE_MARK);
+        var record = resource == null ? unique : unique.resolveSibling(unique.getFileName() + "@" + resource);
         var launch = new SessionLeader.Launch(spawn.command(), spawn.environment(), settings.openFiles(),
                 settings.work(), record, out.file(), error.file());
         return new AgentProcess(SessionLeader.start(launch, spawn.input()), record, List.of(out, error));
@@ -63,12 +65,10 @@ final class AgentProcess {
 
     /**
      * Waits for the process to exit. On timeout, kills its group without a SIGTERM first, as Pacemaker does.
-     *
-     * @throws IOException if it was not started
      */
-    End await(Duration timeout) throws IOException, InterruptedException {
+    End await(Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        try (process) {
+        try {
             while (true) {
                 long left = deadline - System.nanoTime();
                 var status = process.await(Duration.ofNanos(Math.clamp(left, 0, POLL.toNanos())));

@@ -1,16 +1,12 @@
 package org.quorate.executor;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
-/** The platform threads that start and await agents. A virtual thread would keep its carrier meanwhile. */
+/** The platform threads that start and await agents. A virtual thread would keep its carrier in a start. */
 final class AgentThreads {
 
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(1);
@@ -32,22 +28,6 @@ final class AgentThreads {
                     task.run();
                 }
             });
-        }
-    }
-
-    /** Computes a value on this thread, or on a platform thread if this one is virtual. */
-    static <T> T call(Supplier<T> work) throws IOException, InterruptedException {
-        if (!Thread.currentThread().isVirtual()) {
-            return work.get();
-        }
-        var task = new FutureTask<>(work::get);
-        if (!accepts(task)) {
-            throw new IOException("the limit of processes and threads is reached");
-        }
-        try {
-            return task.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
         }
     }
 

@@ -57,11 +57,16 @@ final class DetachedServices {
     }
 
     private void end(String resource) throws IOException {
+        record(resource);
+        Files.deleteIfExists(begun.resolve(resource));
+    }
+
+    /** Records what the resource's running start has brought up so far. */
+    void record(String resource) throws IOException {
         var file = begun.resolve(resource);
         if (Files.exists(file)) {
             note(resource, Files.readAllLines(file).stream().map(line -> line.split(" ", 2))
                     .flatMap(words -> service(Path.of(words[1]), Long.parseLong(words[0]))));
-            Files.delete(file);
         }
     }
 

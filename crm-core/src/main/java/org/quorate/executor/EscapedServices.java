@@ -2,6 +2,7 @@ package org.quorate.executor;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -81,6 +82,11 @@ public final class EscapedServices {
         }
         escaped.add(resource);
         return true;
+    }
+
+    /** The process that showed at the last look that the resource is tracked. */
+    Optional<Long> witness(String resource) {
+        return Optional.ofNullable(witnesses.get(resource)).map(Stat::pid);
     }
 
     private boolean hasWitness(String resource) {

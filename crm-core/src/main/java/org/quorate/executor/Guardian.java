@@ -1,6 +1,5 @@
 package org.quorate.executor;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,18 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.ProcessTable.Stat;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
+import org.quorate.status.GuardianTiming;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Controls the guardian: the small process that pauses or kills this node's resources when the daemon
- * cannot (docs/design/leases.md). It outlives the daemon. A restarted daemon starts a new guardian before it
+ * Controls the guardian: the small process that pauses and kills this node's resources
+ * (docs/design/isolation.md). It outlives the daemon. A restarted daemon starts a new guardian before it
  * kills the old one. Thread-safe.
  */
 public final class Guardian implements AutoCloseable {
@@ -33,7 +31,7 @@ public final class Guardian implements AutoCloseable {
     private static final Pattern WATCHING = Pattern.compile("watching (\\d{1,18})\n");
     private static final Duration READY = Duration.ofSeconds(30);
     /** The timeout for killing resources that an earlier daemon left without a guardian. */
-    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
     /** The file that holds the /proc stat line of the current guardian. */
     private static final String STAT_FILE = "guardian.stat";
 
@@ -42,7 +40,7 @@ public final class Guardian implements AutoCloseable {
     private static final Duration BETWEEN = Duration.ofMillis(100);
 
     private final Path runFolder;
-    private final List<String> command;
+    private final GuardianProgram program;
     private final OrderFiles files;
     private final Inheritance inheritance;
     /** When the inherited deadlines were enforced. Empty once this daemon has given its own orders. */
@@ -51,18 +49,18 @@ public final class Guardian implements AutoCloseable {
     private volatile Process process;
     private volatile boolean closed;
 
-    private Guardian(Path runFolder, List<String> command, OrderFiles files, long startedAt)
+    private Guardian(Path runFolder, GuardianProgram program, OrderFiles files, long startedAt)
             throws IOException {
         inheritedAt = OptionalLong.of(startedAt);
         this.runFolder = runFolder;
-        this.command = command;
+        this.program = program;
         this.files = files;
         orders = files.listed().orElse(GuardOrders.NONE);
         inheritance = files.unlisted() == Hold.NEVER
                 ? new Inheritance.Listed(orders,
                         PauseRecords.in(runFolder).all())
                 : new Inheritance.Unlisted(files.unlisted());
-        process = launch(command, runFolder);
+        process = launch(program, runFolder);
     }
 
     /**
@@ -87,26 +85,26 @@ public final class Guardian implements AutoCloseable {
         var self = ProcessTable.stat(ProcessHandle.current().pid())
                 .orElseThrow(() -> new IOException("/proc does not show this process"));
         var files = OrderFiles.inherit(run, daemon, self.startTicks());
-        var command = command(settings, script);
-        long now = enforceInherited(files, command, Long.MIN_VALUE);
+        var program = GuardianProgram.of(settings, script);
+        long now = enforceInherited(files, program, Long.MIN_VALUE);
         var earlier = readNoted(run);
-        var guardian = new Guardian(run, command, files, now);
+        var guardian = new Guardian(run, program, files, now);
         guardian.note();
         // With it, 'quorated guard' starts a guardian when there is no daemon to do so.
-        GuardianNotes.write(run.resolve("guardian.command"), guardian.command);
+        GuardianNotes.write(run.resolve("guardian.command"), program.command());
         earlier.filter(OrphanAgents::isThere).ifPresent(stat -> Posix.kill(stat.pid()));
         return guardian;
     }
 
     /** Enforces the inherited deadlines if one has passed since that time, and returns the time now. */
-    private static long enforceInherited(OrderFiles files, List<String> command, long since)
+    private static long enforceInherited(OrderFiles files, GuardianProgram program, long since)
             throws IOException {
         long now = Posix.bootTime().toNanos();
         var listed = files.listed().orElse(GuardOrders.NONE);
         if (files.unlisted() <= now || listed.holds().keySet().stream()
                 .anyMatch(id -> listed.isTooLateFor(id, now) && !listed.isTooLateFor(id, since))) {
             LOG.warn("an earlier run of the daemon missed a deadline: what was due is paused or killed");
-            giveUp(Stream.concat(command.stream(), Stream.of("now")).toList());
+            giveUp(program);
         }
         if (files.unlisted() <= now) {
             files.dropUnlisted();
@@ -135,7 +133,7 @@ public final class Guardian implements AutoCloseable {
         var why = "";
         for (int attempt = 0; attempt < ATTEMPTS && isOurs(ended); attempt++) {
             try {
-                process = launch(command, runFolder);
+                process = launch(program, runFolder);
                 note();
                 LOG.warn("the guardian exited with {} and was restarted: pid={}", ended.exitValue(),
                         process.pid());
@@ -171,7 +169,7 @@ public final class Guardian implements AutoCloseable {
      */
     public synchronized void instruct(GuardOrders changed) throws IOException {
         if (inheritedAt.isPresent()) {
-            enforceInherited(files, command, inheritedAt.getAsLong());
+            enforceInherited(files, program, inheritedAt.getAsLong());
             inheritedAt = OptionalLong.empty();
         }
         files.write(changed);
@@ -188,6 +186,19 @@ public final class Guardian implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** What the guardian says of its own timing; empty if that cannot be read. */
+    public Optional<GuardianTiming> timing() {
+        return timing(runFolder);
+    }
+
+    public static Optional<GuardianTiming> timing(Path runFolder) {
+        try {
+            return GuardianTiming.parse(Posix.read(runFolder.resolve("guardian-says")));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
     /** The guardian's pid, for tests and status. */
     public long pid() {
         return process.pid();
@@ -200,36 +211,18 @@ public final class Guardian implements AutoCloseable {
         files.close();
     }
 
-    private static List<String> command(ExecutorSettings settings, Path script) {
-        var cgroups = settings.tracking() == Tracking.CGROUPS
-                ? ResourceCgroups.open(settings.nodeToken()).folder()
-                : Optional.<Path>empty();
-        return List.of("setsid", "perl", script.toString(), settings.folders().run().toString(),
-                settings.nodeToken(), cgroups.map(Path::toString).orElse("-"));
-    }
-
-    private static ProcessBuilder builder(List<String> command) {
-        var builder = new ProcessBuilder(command);
-        builder.environment().clear();
-        builder.environment().put("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");
-        builder.redirectInput(new File("/dev/null"));
-        return builder;
-    }
-
     /** When ready, the guardian prints one line with its clock's time. Its errors go to its log. */
-    private static Process launch(List<String> command, Path run) throws IOException {
+    private static Process launch(GuardianProgram program, Path run) throws IOException {
         var ready = run.resolve("guardian.ready");
         Files.deleteIfExists(ready);
         var before = Posix.bootTime();
-        var process = builder(command).redirectOutput(ready.toFile())
-                .redirectError(ProcessBuilder.Redirect.appendTo(run.resolve("guardian.log").toFile()))
-                .start();
+        var process = program.watch(ready);
         long deadline = System.nanoTime() + READY.toNanos();
         try {
             while (Files.size(ready) == 0) {
                 if (process.waitFor(2, TimeUnit.MILLISECONDS)) {
                     throw new IOException("the guardian exited with " + process.exitValue() + "; its log is "
-                            + run.resolve("guardian.log"));
+                            + program.log());
                 }
                 if (System.nanoTime() > deadline) {
                     process.destroyForcibly();
@@ -266,9 +259,8 @@ public final class Guardian implements AutoCloseable {
         }
     }
 
-    private static void giveUp(List<String> command) throws IOException {
-        var process = builder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+    private static void giveUp(GuardianProgram program) throws IOException {
+        var process = program.runOnce();
         try {
             if (!process.waitFor(KILL_TIMEOUT) || process.exitValue() != 0) {
                 throw new IOException(

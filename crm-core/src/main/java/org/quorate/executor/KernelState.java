@@ -3,12 +3,8 @@ package org.quorate.executor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The routes, rules and virtual servers that killable agents put into the kernel. They outlive all processes,
@@ -18,10 +14,6 @@ import org.slf4j.LoggerFactory;
  * @param notes has a file for each such resource: a command per line, with tabs between its words
  */
 record KernelState(Path notes) {
-
-    private static final Logger LOG = LoggerFactory.getLogger(KernelState.class);
-    private static final Duration LIMIT = Duration.ofSeconds(2);
-    private static final List<String> IN_PATH = List.of("/usr/bin/env", "PATH=/usr/sbin:/usr/bin:/sbin:/bin");
 
     /** Call before a start, and when a probe finds the resource running. */
     void note(AgentCall call) throws IOException {
@@ -34,25 +26,6 @@ record KernelState(Path notes) {
 
     void forget(String resource) throws IOException {
         Files.deleteIfExists(notes.resolve(resource));
-    }
-
-    /** Runs the resource's commands. One fails if its work is done already, so their status is ignored. */
-    void remove(String resource) {
-        var file = notes.resolve(resource);
-        try {
-            for (var line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-                var command = Stream.concat(IN_PATH.stream(), Stream.of(line.split("\t"))).toList();
-                var process = new ProcessBuilder(command).redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-                if (!process.waitFor(LIMIT)) {
-                    process.destroyForcibly();
-                }
-            }
-        } catch (IOException e) {
-            LOG.error("kernel state not removed resource={} why=\"{}\"", resource, e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** What the agent's stop would run. As there, blanks separate the words, and no shell sees them. */

@@ -36,6 +36,8 @@ import org.quorate.node.isolation.GuardOrders;
 public final class LocalExecutor implements AutoCloseable {
 
     private static final int THROTTLE_SECONDS = 10;
+    /** The guardian may close a resource by old orders just after the last new ones were written. */
+    private static final int LOOK_SECONDS = 1;
 
     /**
      * The receivers of results. They run on executor threads, must be quick, and must not wait for the
@@ -61,6 +63,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final TimedOperations operations;
     private final Pauses pauses;
     private final EscapedServices escapes;
+    private final Confinement confinement;
     private final AtomicReference<AttributePublisher> bulletin = new AtomicReference<>(
             AttributePublisher.NONE);
 
@@ -80,18 +83,19 @@ public final class LocalExecutor implements AutoCloseable {
         var attempts = new FenceAttempts(launcher, catalog);
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
-        pauses = new Pauses(PauseRecords.in(settings.folders().run()), cgroups, processes, traces,
-                new Resumes());
+        pauses = new Pauses(guarding(settings), cgroups, traces, new Resumes());
         var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
                 new Unfencing(settings.devices(), attempts), units,
                 new LocalChecks(settings.folders().agentState(), new ScriptChecks(launcher),
                         (attribute, value) -> bulletin.get().say(attribute, value)));
         escapes = new EscapedServices(processes, traces, settings.operations());
-        operations = new TimedOperations(InstantSource.system(), (call, run) -> {
-            var outcome = pauses.run(call, run, agents);
-            escapes.ended(call, outcome);
-            return outcome;
-        });
+        confinement = new Confinement(settings.folders().run(), cgroups, processes, traces, escapes);
+        operations = new TimedOperations(InstantSource.system(),
+                (call, run) -> confinement.watch(call, () -> {
+                    var outcome = pauses.run(call, run, agents);
+                    escapes.ended(call, outcome);
+                    return outcome;
+                }));
         monitors = new RecurringMonitors(operations, jobs, timer,
                 call -> launcher.files().isUnit(call.agent())
                         ? units.mainProcess(call)
@@ -102,7 +106,14 @@ public final class LocalExecutor implements AutoCloseable {
         fencing = new ProcessFenceRunner(attempts, reports.fencing());
         var _ = timer.scheduleWithFixedDelay(throttle::update, THROTTLE_SECONDS, THROTTLE_SECONDS,
                 TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(pauses::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         output.sweepOn(timer);
+    }
+
+    private static Pauses.Guarding guarding(ExecutorSettings settings) throws IOException {
+        var closings = Closings.afterAnotherDaemon(settings.folders().run());
+        return new Pauses.Guarding(PauseRecords.in(settings.folders().run()), closings,
+                new GuardianRequests(closings, GuardianProgram.of(settings)));
     }
 
     /**
@@ -129,9 +140,15 @@ public final class LocalExecutor implements AutoCloseable {
         throttle.follow(configuration);
     }
 
+    /** Call before the guardian gets new orders. */
+    public void expect(GuardOrders orders) {
+        pauses.expect(orders);
+    }
+
     /** Takes the guardian's new orders into account. */
     public void follow(GuardOrders orders) throws IOException {
         pauses.follow(orders);
+        confinement.follow(orders);
         traces.unkillables().follow(orders);
     }
 
@@ -185,6 +202,10 @@ public final class LocalExecutor implements AutoCloseable {
 
     public EscapedServices escapes() {
         return escapes;
+    }
+
+    public Confinement confinement() {
+        return confinement;
     }
 
     public Pauses pauses() {

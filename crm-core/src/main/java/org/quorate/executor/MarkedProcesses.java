@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /** Finds processes by the environment mark that every agent has and its children inherit. Thread-safe. */
 final class MarkedProcesses {
@@ -46,15 +47,20 @@ final class MarkedProcesses {
     /** A scan that began at that {@link System#nanoTime} or later. Callers that wait together share one. */
     synchronized Scan since(long earliest) {
         if (last.begun() - earliest < 0) {
-            long begun = System.nanoTime();
-            var all = ProcessTable.all();
-            var marked = new HashMap<String, Set<Long>>();
-            for (var stat : all) {
-                resource(stat.pid()).ifPresent(
-                        mark -> marked.computeIfAbsent(mark, _ -> new HashSet<>()).add(stat.pid()));
-            }
-            last = new Scan(begun, all, marked);
+            last = among(_ -> true);
         }
         return last;
+    }
+
+    /** A new scan of the processes whose pids pass the test. */
+    Scan among(LongPredicate pids) {
+        long begun = System.nanoTime();
+        var all = ProcessTable.among(pids);
+        var marked = new HashMap<String, Set<Long>>();
+        for (var stat : all) {
+            resource(stat.pid())
+                    .ifPresent(mark -> marked.computeIfAbsent(mark, _ -> new HashSet<>()).add(stat.pid()));
+        }
+        return new Scan(begun, all, marked);
     }
 }

@@ -18,7 +18,7 @@ import org.quorate.model.AgentName;
  * node's networks, and the recurring monitor of any address. All other cases and all failures go to the
  * agent, which reports the reason.
  */
-record NativeAddresses(Operations agents) implements Operations {
+record NativeAddresses(Operations agents, Closings closings) implements Operations {
 
     private static final AgentName AGENT = AgentName.ocf("quorate", "IPaddr");
     private static final Set<String> KNOWN = Set.of("ip", "nic", "cidr_netmask");
@@ -32,7 +32,7 @@ record NativeAddresses(Operations agents) implements Operations {
                 : agents.run(call, run);
     }
 
-    private static boolean isDone(AgentCall call, AgentRun run) {
+    private boolean isDone(AgentCall call, AgentRun run) {
         var present = PresentAddresses.now();
         if (call.isRecurring()) {
             return !call.parameters().containsKey("announce_refresh") && present.has(call);
@@ -50,7 +50,7 @@ record NativeAddresses(Operations agents) implements Operations {
         }
     }
 
-    private static boolean start(AgentCall call, InetAddress ip, PresentAddresses present, AgentRun run)
+    private boolean start(AgentCall call, InetAddress ip, PresentAddresses present, AgentRun run)
             throws IOException {
         var network = present.onInterface(call).filter(one -> !one.isAutomatic() && isInNetwork(ip, one))
                 .max(Comparator.comparingInt(NodeAddress::prefix));
@@ -66,7 +66,9 @@ record NativeAddresses(Operations agents) implements Operations {
         var address = new NodeAddress(ip, Integer.parseInt(prefix), link.getName());
         // The lock ensures that after a cancel the address is either already there or never added.
         synchronized (run) {
-            if (run.isCancelled() || !Rtnetlink.add(address, link.getIndex())) {
+            if (run.isCancelled()
+                    || !closings.unlessClosed(call.resource(),
+                            () -> Rtnetlink.add(address, link.getIndex()))) {
                 return false;
             }
         }

@@ -17,7 +17,7 @@ interface Operations {
      */
     static Operations of(AgentLauncher launcher, RegisteredDevices devices, Unfencing unfencing,
             SystemdUnits units, LocalChecks checks) {
-        Operations explained = new NativeAddresses(new ExplainedOperations(launcher));
+        Operations explained = new NativeAddresses(new ExplainedOperations(launcher), launcher.closings());
         Operations agents = (call, run) -> launcher.files().isUnit(call.agent())
                 ? units.run(call, run::isCancelled)
                 : call.agent().equals(CheckSettings.AGENT) ? checks.run(call, run) : explained.run(call, run);

@@ -31,8 +31,6 @@ final class OrderFiles implements AutoCloseable {
 
     private final Path run;
     private final TwinRecord record;
-    /** The same file, by a link in a folder that the guardian does not watch. */
-    private final TwinRecord unwatched;
     private final long pid;
     private final long startTicks;
     /** What {@code deadline} says. */
@@ -51,11 +49,6 @@ final class OrderFiles implements AutoCloseable {
             return new Line(Long.parseLong(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2]));
         }
 
-        boolean onlyPostpones(Line before, long nowMs) {
-            return nowMs < before.baseMs && before.baseMs <= baseMs && pid == before.pid
-                    && startTicks == before.startTicks;
-        }
-
         String text() {
             return baseMs + " " + pid + " " + startTicks;
         }
@@ -70,9 +63,6 @@ final class OrderFiles implements AutoCloseable {
                 ? new Line(0, 0, 0)
                 : new Line(numbers.get(0), numbers.get(1), numbers.get(2));
         record = TwinRecord.open(run.resolve("deadline"));
-        var link = Files.createDirectories(run.resolve("unwatched")).resolve("deadline");
-        Files.deleteIfExists(link);
-        unwatched = TwinRecord.open(Files.createLink(link, run.resolve("deadline")));
     }
 
     /** Takes over the orders of the previous daemon. They stay in force, but name no daemon to kill. */
@@ -122,6 +112,10 @@ final class OrderFiles implements AutoCloseable {
     }
 
     void write(GuardOrders orders) throws IOException {
+        if (holds.isEmpty()) {
+            // Without this the guardian takes the daemon for one that does not look for closed resources.
+            GuardianNotes.write(run.resolve("spared"), List.of(pid + " " + startTicks));
+        }
         var line = new Line(orders.base() == GuardOrders.NO_BASE ? 0 : Math.max(1, ms(orders.base())),
                 pid, startTicks);
         boolean isMistakable = replaced.equals(Optional.of(line));
@@ -137,14 +131,12 @@ final class OrderFiles implements AutoCloseable {
         write(line);
     }
 
-    /** The guardian need not wake for a later deadline. It reads the file again when the old one is due. */
     private void write(Line line) throws IOException {
-        var file = line.onlyPostpones(written, Posix.bootTime().toMillis()) ? unwatched : record;
-        file.write(line.baseMs(), line.pid(), line.startTicks());
+        record.write(line.baseMs(), line.pid(), line.startTicks());
         written = line;
     }
 
-    /** The guardian reads the first four words, and the next daemon the others. */
+    /** The guardian reads the first four words and two of the offsets, and the next daemon the others. */
     private static String text(ResourceId resource, Hold hold) {
         long afterBase = hold.follows() == Hold.Follows.LEASE ? hold.guardianOffset() : Hold.NEVER;
         var offsets = hold.offsets();
@@ -181,6 +173,5 @@ final class OrderFiles implements AutoCloseable {
     @Override
     public void close() throws IOException {
         record.close();
-        unwatched.close();
     }
 }

@@ -9,7 +9,7 @@ import org.quorate.model.ResourceId;
 
 /**
  * An empty file for each resource, from before it is frozen until it is resumed or killed. The guardian
- * writes and removes them too, so nothing is cached.
+ * writes them, so nothing is cached.
  */
 record PauseRecords(Path folder) {
 
@@ -24,10 +24,6 @@ record PauseRecords(Path folder) {
     Set<ResourceId> all() throws IOException {
         return GuardianNotes.list(folder).stream().map(file -> new ResourceId(file.getFileName().toString()))
                 .collect(Collectors.toSet());
-    }
-
-    void add(String resource) throws IOException {
-        Files.writeString(folder.resolve(resource), "");
     }
 
     void remove(String resource) {

@@ -1,39 +1,48 @@
 package org.quorate.executor;
 
 import java.io.IOException;
-import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.executor.Closings.How;
+import org.quorate.executor.Closings.Mark;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.node.isolation.Hold;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pauses, resumes and kills resources without their agents (docs/design/isolation.md). Every agent call
- * passes through here, so that none runs in a frozen control group. The public methods return at once, take
- * effect in the order of their calls, and answer on another thread. Thread-safe.
+ * Has the guardian pause and kill resources, resumes them, and learns what the guardian has done by itself
+ * (docs/design/enforcing.md). Every agent call passes through here, so that none runs in a frozen control
+ * group or on a closed resource. The public methods return at once, take effect in the order of their calls,
+ * and answer on another thread. Thread-safe.
  */
 public final class Pauses {
 
+    /** The outcome of a call that the guardian has cut short, or whose result it may have changed. */
+    public static final AgentOutcome STRUCK = new AgentOutcome.CouldNotRun(
+            "this node stalled for longer than its lease");
+
     private static final Logger LOG = LoggerFactory.getLogger(Pauses.class);
-    /** The limits of the wait for the kernel to confirm a freeze. */
-    private static final Duration SHORTEST_FREEZE = Duration.ofMillis(20);
-    private static final Duration LONGEST_FREEZE = Duration.ofSeconds(1);
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     /** What a kill found. */
     public record Killed(int processes, int addresses) {}
+
+    /**
+     * Who is told what was not asked for. Both run on any thread and must not block.
+     *
+     * @param closed gets a resource that the guardian has closed, perhaps several times
+     * @param broken gets the reason why a resource cannot be taken down; that request is never answered
+     */
+    public record Listener(Consumer<ResourceId> closed, Consumer<String> broken) {}
 
     /** Runs agents for a resume. */
     interface Agents {
@@ -45,28 +54,42 @@ public final class Pauses {
         void monitor(String resource);
     }
 
+    /** The files that the daemon shares with the guardian, and the way to ask it. */
+    record Guarding(PauseRecords records, Closings closings, GuardianRequests requests) {}
+
     /** A resume that waits for the resource's start. */
     private record Resuming(AgentRun start, Consumer<Boolean> runs) {}
 
+    @FunctionalInterface
+    private interface Turn {
+
+        void take() throws IOException;
+    }
+
     private final PauseRecords records;
+    private final Closings closings;
+    private final ClosedResources closed;
+    private final GuardianRequests guardian;
     private final ResourceCgroups cgroups;
-    private final ResourceProcesses processes;
     private final ResourceTraces traces;
     private final Agents agents;
     private final Turns turns = new Turns();
     private final Map<String, AgentRun> running = new ConcurrentHashMap<>();
     private final Map<String, Resuming> resuming = new ConcurrentHashMap<>();
-    /** The resources that this daemon has paused. */
-    private final Set<String> paused = ConcurrentHashMap.newKeySet();
-    private volatile GuardOrders orders = GuardOrders.NONE;
+    private volatile Listener listener = new Listener(_ -> {}, why -> LOG.error("{}", why));
 
-    Pauses(PauseRecords records, ResourceCgroups cgroups, ResourceProcesses processes, ResourceTraces traces,
-            Agents agents) {
-        this.records = records;
+    Pauses(Guarding guarding, ResourceCgroups cgroups, ResourceTraces traces, Agents agents) {
+        records = guarding.records();
+        closings = guarding.closings();
+        closed = new ClosedResources(closings, records);
+        guardian = guarding.requests();
         this.cgroups = cgroups;
-        this.processes = processes;
         this.traces = traces;
         this.agents = agents;
+    }
+
+    public void tell(Listener changed) {
+        listener = changed;
     }
 
     /** Why this node cannot pause resources; empty if it can. */
@@ -74,74 +97,71 @@ public final class Pauses {
         return cgroups.obstacleToFreezing();
     }
 
-    void follow(GuardOrders changed) {
-        orders = changed;
+    /** Call before the guardian gets new orders. */
+    void expect(GuardOrders changed) {
+        closed.expect(changed);
     }
 
-    /** Pauses the resource. If that is not certain, it kills the resource and answers false. */
-    public void pause(String resource, Consumer<Boolean> isCertain) {
-        turns.soon(resource, () -> {
-            endAgents(resource);
-            var doubt = freeze(resource);
-            if (doubt.isPresent()) {
-                var killed = killNow(resource);
-                LOG.warn("killed instead of paused resource={} why=\"{}\" processes={}", resource,
-                        doubt.get(),
-                        killed.processes());
+    /** Call when the guardian has these orders. It may have acted on the last ones just before. */
+    void follow(GuardOrders changed) {
+        closed.follow(changed);
+        look();
+    }
+
+    /** Reports what is closed although its hold says that it runs, and clears up after what was given up. */
+    void look() {
+        for (var resource : closings.all()) {
+            if (closed.isUnnoticed(resource)) {
+                report(resource);
+            } else if (closed.isDoneWith(resource) || closed.isToBeKilled(resource)) {
+                inTurn(resource, () -> clearUp(resource));
             }
-            isCertain.accept(doubt.isEmpty());
+        }
+    }
+
+    /** The stops of many paused resources would otherwise wait for one kill after the other. */
+    private void clearUp(String resource) throws IOException {
+        if (closed.isToBeKilled(resource)) {
+            killNow(resource);
+        } else if (closed.isDoneWith(resource)) {
+            closed.reopen(resource);
+        }
+    }
+
+    /** Pauses the resource. If that is not certain, the resource is killed and the answer is false. */
+    public void pause(String resource, Consumer<Boolean> isCertain) {
+        inTurn(resource, () -> {
+            endAgents(resource);
+            var marks = guardian.ask(How.PAUSE, resource);
+            boolean isPaused = isPaused(resource, marks);
+            if (!isPaused) {
+                LOG.warn("killed instead of paused resource={} processes={}", resource,
+                        killed(resource, marks).processes());
+            }
+            isCertain.accept(isPaused);
         });
     }
 
-    /** Returns why the pause is not certain, if so. */
-    private Optional<String> freeze(String resource) {
-        try {
-            paused.add(resource);
-            records.add(resource);
-            var limit = timeToFreeze(resource);
-            long until = System.nanoTime() + limit.toNanos();
-            boolean isFrozen = cgroups.freeze(resource, limit);
-            // Only now is it certain that no agent adds an address any more.
-            traces.withdrawAddresses(resource);
-            return isFrozen
-                    ? escaped(resource, until)
-                            .map(pid -> "process " + pid + " is outside its control group")
-                    : Optional.of("the kernel did not confirm the freeze in time");
-        } catch (IOException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
-        }
-    }
-
-    /** A process that stays outside. A monitor that is just being started or killed is outside briefly. */
-    private Optional<Long> escaped(String resource, long until) {
-        var outside = processes.escaped(resource);
-        while (outside.isPresent() && System.nanoTime() - until < 0) {
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
-            outside = processes.escaped(resource);
-        }
-        return outside;
-    }
-
-    /** Half of the time until the guardian acts. The other half is for killing. */
-    private Duration timeToFreeze(String resource) {
-        var now = orders;
-        var hold = now.holds().get(new ResourceId(resource));
-        long left = (hold == null ? Hold.NEVER : hold.guardianAt(now.base())) - Posix.bootTime().toNanos();
-        return Duration.ofNanos(Math.clamp(left / 2, SHORTEST_FREEZE.toNanos(), LONGEST_FREEZE.toNanos()));
+    private boolean isPaused(String resource, List<Mark> marks) {
+        return records.has(resource)
+                && marks.stream().allMatch(mark -> mark.state() == Closings.State.PAUSED);
     }
 
     /**
      * Thaws the resource. If it had addresses they are put back, and its start sees to any that are not.
      *
-     * @param runs is not called if a pause or a kill comes first
+     * @param runs is not called if a pause or a kill comes first, or the guardian has closed it again
      */
     public void resume(AgentCall start, Consumer<Boolean> runs) {
         var resource = start.resource();
-        turns.soon(resource, () -> {
-            if (!records.has(resource) || !cgroups.thaw(resource)) {
+        inTurn(resource, () -> {
+            if (!guardian.awaitEnd(resource) || !isPaused(resource, closings.marks(resource))) {
+                runs.accept(false);
+            } else if (!thaw(resource)) {
+                report(resource);
+            } else if (cgroups.isFreezing(resource) && !closings.has(resource)) {
                 runs.accept(false);
             } else if (traces.hasAddresses(start)) {
-                traces.restoreAddresses(resource);
                 startAgain(start, new Resuming(new AgentRun(), runs));
             } else {
                 endPause(resource);
@@ -150,11 +170,34 @@ public final class Pauses {
         });
     }
 
+    /** Returns false if the resource is closed for its present deadline. */
+    private boolean thaw(String resource) throws IOException {
+        for (var mark : closings.marks(resource)) {
+            if (mark.hasEnded()) {
+                traces.withdrawn(resource,
+                        mark.told("address").stream().map(HexFormat.of()::parseHex).toList());
+            }
+        }
+        boolean isThawed = closed.reopen(resource) && closings.unlessClosed(resource, () -> {
+            if (closed.isTooLateFor(resource)) {
+                return false;
+            }
+            if (cgroups.thaw(resource)) {
+                traces.restoreAddresses(resource);
+            }
+            return true;
+        });
+        if (isThawed) {
+            traces.announceAddresses(resource);
+        }
+        return isThawed;
+    }
+
     private void startAgain(AgentCall start, Resuming resume) {
         var resource = start.resource();
         resuming.put(resource, resume);
         agents.start(start, resume.start(), outcome -> turns.soon(resource, () -> {
-            if (resuming.remove(resource, resume)) {
+            if (resuming.remove(resource, resume) && !outcome.equals(STRUCK)) {
                 endPause(resource);
                 if (outcome.code() != ExitCode.OK) {
                     LOG.warn("cannot resume resource={} start={}", resource, outcome);
@@ -166,14 +209,13 @@ public final class Pauses {
 
     private void endPause(String resource) {
         records.remove(resource);
-        paused.remove(resource);
         agents.monitor(resource);
     }
 
     /** Kills the resource's agent and processes, and removes its addresses, routes and the like. */
     public CompletableFuture<Killed> kill(String resource) {
         var killed = new CompletableFuture<Killed>();
-        turns.soon(resource, () -> {
+        inTurn(resource, () -> {
             endAgents(resource);
             killed.complete(killNow(resource));
         });
@@ -185,30 +227,46 @@ public final class Pauses {
         Optional.ofNullable(running.get(resource)).ifPresent(AgentRun::cancel);
     }
 
-    /** A frozen process dies without running again. The group is thawed afterwards, for the agent. */
-    private Killed killNow(String resource) {
-        var killed = new Killed(processes.kill(resource), traces.removeAddresses(resource));
-        traces.removeKernelState(resource);
-        cgroups.thaw(resource);
-        records.remove(resource);
-        paused.remove(resource);
-        return killed;
+    private Killed killNow(String resource) throws IOException {
+        return killed(resource, guardian.ask(How.KILL, resource));
     }
 
-    /** Runs an agent call. A paused resource is killed first, but its recurring monitor is cancelled. */
+    private Killed killed(String resource, List<Mark> marks) throws IOException {
+        traces.killed(resource);
+        return closed.killed(resource, marks);
+    }
+
+    /**
+     * Runs an agent call. A paused resource is killed first, but its recurring monitor is cancelled. The
+     * guardian closes a resource before it acts, so a result counts if the resource is still open after it.
+     */
     AgentOutcome run(AgentCall call, AgentRun run, Operations operations) {
-        turns.now(call.resource(), () -> admit(call, run));
+        var resource = call.resource();
+        turns.now(resource, guarded(() -> admit(call, run)));
         try {
-            var outcome = run.isCancelled() && records.has(call.resource())
+            var outcome = run.isCancelled()
                     ? new AgentOutcome.CouldNotRun("cancelled")
                     : operations.run(call, run);
+            boolean isRefused = call.action().activates() && run.isCancelled()
+                    && closed.isTooLateFor(resource);
+            if (isRefused || closed.isStruck(resource)) {
+                report(resource);
+                if (!bringsDown(call) || outcome.code() != ExitCode.OK) {
+                    run.cancel();
+                    return STRUCK;
+                }
+            }
             if (outcome.code() == (call.action() == AgentAction.STOP ? ExitCode.OK : ExitCode.NOT_RUNNING)) {
-                turns.now(call.resource(), () -> dropGroup(call.resource()));
+                turns.now(resource, () -> dropGroup(resource));
             }
             return outcome;
         } finally {
-            running.remove(call.resource(), run);
+            running.remove(resource, run);
         }
+    }
+
+    private static boolean bringsDown(AgentCall call) {
+        return call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
     }
 
     /** Otherwise every resource that was ever probed would keep a control group. */
@@ -218,21 +276,28 @@ public final class Pauses {
         }
     }
 
-    private void admit(AgentCall call, AgentRun run) {
+    /** Cancels the run if it must not begin. */
+    private void admit(AgentCall call, AgentRun run) throws IOException {
         var resource = call.resource();
         running.put(resource, run);
+        if (call.action().activates() && closed.isTooLateFor(resource)) {
+            run.cancel();
+        }
         var resume = resuming.get(resource);
-        boolean isPaused = records.has(resource) || (!call.isRecurring() && cgroups.isFreezing(resource));
-        if (!isPaused || run.isCancelled() || (resume != null && resume.start().equals(run))) {
+        boolean isDown = closings.has(resource) || records.has(resource)
+                || (!call.isRecurring() && cgroups.isFreezing(resource));
+        if (!isDown || run.isCancelled() || (resume != null && resume.start().equals(run))) {
             return;
         }
-        if (call.isRecurring() && isKnownAsPaused(resource)) {
+        boolean isUnnoticed = closed.isUnnoticed(resource);
+        if (isUnnoticed) {
+            report(resource);
+        }
+        if (call.isRecurring() || (isUnnoticed && !bringsDown(call))) {
             run.cancel();
             return;
         }
-        var killed = killNow(resource);
-        LOG.info("killed a paused resource before its {} resource={} processes={}", call.action().word(),
-                resource, killed.processes());
+        endPauseFor(call);
         if (resume != null) {
             resuming.remove(resource);
             resume.start().cancel();
@@ -240,12 +305,31 @@ public final class Pauses {
         }
     }
 
-    /**
-     * False if the guardian paused it just as this daemon gave its first orders. Nobody would resume it, so
-     * its monitor must fail.
-     */
-    private boolean isKnownAsPaused(String resource) {
-        var hold = orders.holds().get(new ResourceId(resource));
-        return paused.contains(resource) || hold == null || hold.stage() != Hold.Stage.RUNNING;
+    private void endPauseFor(AgentCall call) throws IOException {
+        var resource = call.resource();
+        if (guardian.awaitEnd(resource) && !records.has(resource) && !cgroups.isFreezing(resource)) {
+            killed(resource, closings.marks(resource).stream().filter(Mark::hasEnded).toList());
+        } else {
+            LOG.info("killed a paused resource before its {} resource={} processes={}", call.action().word(),
+                    resource, killNow(resource).processes());
+        }
+    }
+
+    private void report(String resource) {
+        listener.closed().accept(new ResourceId(resource));
+    }
+
+    private void inTurn(String resource, Turn turn) {
+        turns.soon(resource, guarded(turn));
+    }
+
+    private Runnable guarded(Turn turn) {
+        return () -> {
+            try {
+                turn.take();
+            } catch (IOException e) {
+                listener.broken().accept("resources cannot be paused or killed: " + e.getMessage());
+            }
+        };
     }
 }

@@ -3,8 +3,7 @@ package org.quorate.executor;
 import java.io.ByteArrayOutputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
-import java.lang.foreign.MemorySegment;
-import java.lang.foreign.ValueLayout;
+import java.lang.foreign.Arena;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,12 +13,9 @@ import org.quorate.membership.libc.LibcFunction;
 /** The libc calls that Java lacks. All are thread-safe and non-blocking. */
 final class Posix {
 
-    static final int ECHILD = 10;
-    static final int O_RDONLY = 0;
-    static final int O_CLOEXEC = 0x80000;
-    static final int SIGKILL = 9;
-    /** Enough for most paths. */
-    private static final int PATH_BYTES = 256;
+    private static final int O_RDONLY = 0;
+    private static final int O_CLOEXEC = 0x80000;
+    private static final int SIGKILL = 9;
     private static final int PART_BYTES = 512;
     private static final int F_SETLEASE = 1024;
     private static final int F_RDLCK = 0;
@@ -27,15 +23,11 @@ final class Posix {
     /** A process ignores it unless it asks for it. */
     private static final int SIGURG = 23;
 
-    @SuppressWarnings("restricted") // native access is enabled on the command line
-    static final MemorySegment ALL_MEMORY = MemorySegment.NULL.reinterpret(Long.MAX_VALUE);
     private static final BoottimeClock CLOCK = new BoottimeClock();
     private static final LibcFunction KILL = LibcFunction.named("kill");
-    static final LibcFunction OPEN = LibcFunction.named("open");
+    private static final LibcFunction OPEN = LibcFunction.named("open");
     private static final LibcFunction FCNTL = LibcFunction.named("fcntl");
-    static final LibcFunction CLOSE = LibcFunction.named("close");
-    private static final LibcFunction ERRNO = LibcFunction.named("__errno_location");
-    private static final LibcFunction ERROR_TEXT = LibcFunction.named("strerror");
+    private static final LibcFunction CLOSE = LibcFunction.named("close");
 
     private Posix() {}
 
@@ -70,8 +62,8 @@ final class Posix {
      * which would end it.
      */
     static boolean hasWriter(Path file) {
-        try (var memory = new NativeScratch(PATH_BYTES)) {
-            int descriptor = OPEN.call(memory.text(file.toString()), O_RDONLY | O_CLOEXEC);
+        try (var memory = Arena.ofConfined()) {
+            int descriptor = OPEN.call(memory.allocateFrom(file.toString()).address(), O_RDONLY | O_CLOEXEC);
             if (descriptor < 0) {
                 return false;
             }
@@ -79,23 +71,7 @@ final class Posix {
                     || FCNTL.call(descriptor, F_SETLEASE, F_RDLCK) != 0;
             close(descriptor);
             return refused;
-        } catch (IOException _) {
-            return false;
         }
-    }
-
-    /** Where this platform thread has its errno. */
-    static long errnoAddress() {
-        return ERRNO.callForLong();
-    }
-
-    /** Says why this platform thread's last call has failed. */
-    static IOException failure(String subject) {
-        return failure(subject, ALL_MEMORY.get(ValueLayout.JAVA_INT, errnoAddress()));
-    }
-
-    static IOException failure(String subject, int errno) {
-        return new IOException(subject + ": " + ALL_MEMORY.getString(ERROR_TEXT.callForLong(errno)));
     }
 
     /** Reads a file of the kernel or of the run folder, with far less code than a channel runs. */

@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 
 /** Reads {@code /proc}. Processes that exit meanwhile are skipped. */
 final class ProcessTable {
@@ -67,16 +68,15 @@ final class ProcessTable {
 
     /** All processes but zombies. */
     static List<Stat> all() {
-        var found = new ArrayList<Stat>();
-        try (var entries = Files.newDirectoryStream(PROC, "[0-9]*")) {
-            for (var entry : entries) {
-                stat(Long.parseLong(entry.getFileName().toString())).filter(stat -> !stat.isZombie())
-                        .ifPresent(found::add);
-            }
-        } catch (IOException e) {
-            return found;
-        }
-        return found;
+        return among(_ -> true);
+    }
+
+    /** The processes whose pids pass the test, but no zombies. The others are not read. */
+    static List<Stat> among(LongPredicate pids) {
+        return Stream.ofNullable(PROC.toFile().list()).flatMap(Stream::of)
+                .filter(name -> Character.isDigit(name.charAt(0))).mapToLong(Long::parseLong).filter(pids)
+                .mapToObj(ProcessTable::stat).flatMap(Optional::stream).filter(stat -> !stat.isZombie())
+                .toList();
     }
 
     /** The environment a process was started with; empty when it may not be read. */

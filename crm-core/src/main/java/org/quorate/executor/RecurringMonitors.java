@@ -17,7 +17,6 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FailuresInARow;
 import org.quorate.agent.MonitorRunner;
-import org.quorate.agent.check.CheckSettings;
 
 /**
  * Runs recurring monitors. Each cycles through waiting, queued and running. It can be ended in any of these
@@ -35,7 +34,6 @@ final class RecurringMonitors implements MonitorRunner {
     private final ScheduledExecutorService timer;
     private final Consumer<AgentResult> report;
     private final ServiceExits exits;
-    private final MonitorRounds rounds = new MonitorRounds();
     private final KernelEvents events = new KernelEvents(this::runNow);
     private final Map<Long, Monitor> monitors = new ConcurrentHashMap<>();
 
@@ -181,11 +179,7 @@ final class RecurringMonitors implements MonitorRunner {
                 events.runs(call);
             }
             finish(new AgentResult(ticket, counted(outcome), started, now));
-            var rest = operations.rest(call);
-            // Failures in a row must not come sooner, and a check starts no process.
-            boolean mayJoin = rest.equals(interval) && outcome.code().isHealthy()
-                    && !call.agent().equals(CheckSettings.AGENT);
-            scheduleNext(mayJoin ? rounds.rest(interval, now.minus(started), System.nanoTime()) : rest);
+            scheduleNext(operations.rest(call));
         }
 
         private synchronized AgentOutcome counted(AgentOutcome outcome) {

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tracks the addresses that resources add, by comparing the node's addresses before and after a start. A new
  * address belongs to the resource if a parameter names it, or if the resource has {@code isolation=kill}.
- * They are recorded for the guardian and can be removed without the agents. Thread-safe, if each resource
+ * They are recorded for the guardian, which removes them without the agents. Thread-safe, if each resource
  * runs one agent at a time.
  */
 final class ResourceAddresses {
@@ -47,7 +47,7 @@ final class ResourceAddresses {
     /** A cache of {@link #notes}. */
     private final Map<String, Set<NodeAddress>> brought = new ConcurrentHashMap<>();
     /** What the last pause of each resource took away. */
-    private final Map<String, List<Rtnetlink.Told>> withdrawn = new ConcurrentHashMap<>();
+    private final Map<String, List<byte[]>> withdrawn = new ConcurrentHashMap<>();
     /** The last call of each address agent. */
     private final Map<String, AgentCall> named = new ConcurrentHashMap<>();
 
@@ -119,52 +119,27 @@ final class ResourceAddresses {
         Files.deleteIfExists(notes.resolve(resource));
     }
 
-    /** Removes the addresses that a resource added, and their record. Returns their number. */
-    int remove(String resource) {
-        try {
-            int removed = withdraw(resource);
-            withdrawn.remove(resource);
-            brought.remove(resource);
-            Files.deleteIfExists(notes.resolve(resource));
-            return removed;
-        } catch (IOException e) {
-            LOG.error("addresses not removed resource={} why=\"{}\"", resource, e.getMessage());
-            return 0;
+    /** Call when the guardian has removed a resource's addresses for good. */
+    void removed(String resource) {
+        withdrawn.remove(resource);
+        brought.remove(resource);
+    }
+
+    /** Call when the guardian has removed these for a pause. They stay on record. */
+    void withdrawn(String resource, List<byte[]> told) {
+        if (!told.isEmpty()) {
+            withdrawn.put(resource, told);
         }
     }
 
     /**
-     * Removes the addresses that a resource added, even while its agent still runs. They stay on record.
-     *
-     * @throws IOException if one is still there
-     */
-    int withdraw(String resource) throws IOException {
-        // An agent that ends meanwhile adds to the second set before it empties the first.
-        var meant = new HashSet<>(sinceBegun(resource));
-        meant.addAll(brought.getOrDefault(resource, Set.of()));
-        if (meant.isEmpty()) {
-            return 0;
-        }
-        var removed = Rtnetlink.remove(meant);
-        withdrawn.put(resource, removed);
-        if (removed.size() < meant.size()
-                && Rtnetlink.addresses().stream().map(Rtnetlink.Told::address).anyMatch(meant::contains)) {
-            throw new IOException("the kernel does not remove all of " + meant);
-        }
-        return removed.size();
-    }
-
-    /**
-     * Puts back the IPv4 addresses that this daemon withdrew, and announces them. An agent can take most of
-     * a second for that while the cluster elects a leader after the same outage.
+     * Puts back the IPv4 addresses that were withdrawn. An agent can take most of a second for that while the
+     * cluster elects a leader after the same outage.
      */
     void restore(String resource) {
         try {
-            for (var told : Objects.requireNonNullElse(withdrawn.remove(resource),
-                    List.<Rtnetlink.Told>of())) {
-                if (told.address().address() instanceof Inet4Address && Rtnetlink.restore(told)) {
-                    GratuitousArp.on(told.address().nic()).ifPresent(arp -> arp.begin(told.address()));
-                }
+            for (var told : Objects.requireNonNullElse(withdrawn.remove(resource), List.<byte[]>of())) {
+                Rtnetlink.restoreIfVersion4(told);
             }
         } catch (IOException e) {
             LOG.warn("addresses are left to the agent resource={} why=\"{}\"", resource, e.getMessage());

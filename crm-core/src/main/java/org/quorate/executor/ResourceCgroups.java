@@ -2,16 +2,12 @@ package org.quorate.executor;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,12 +20,10 @@ import org.slf4j.LoggerFactory;
 final class ResourceCgroups {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceCgroups.class);
-    private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
     /** The limit of kill rounds. Several are needed, because a process may fork meanwhile. */
     private static final int ROUNDS = 20;
     private static final String FREEZE = "cgroup.freeze";
-    private static final Duration POLL = Duration.ofMillis(1);
 
     private final @Nullable Path folder;
 
@@ -52,14 +46,14 @@ final class ResourceCgroups {
 
     /** Creates this node's cgroup folder if the kernel allows it. */
     static ResourceCgroups open(String nodeToken) {
-        var root = mount();
+        var root = CgroupMount.find();
         if (root.isEmpty()) {
             return new ResourceCgroups(null, "cgroup v2 is not mounted");
         }
         var folder = root.get().resolve("quorate").resolve(nodeToken.replace('/', '_'));
         try {
             Files.createDirectories(folder);
-            if (Files.isWritable(folder.resolve("cgroup.procs"))) {
+            if (Files.isWritable(folder.resolve("cgroup.procs")) && mayLeaveOwnGroup(root.get())) {
                 return in(folder);
             }
         } catch (IOException e) {
@@ -68,21 +62,28 @@ final class ResourceCgroups {
         return new ResourceCgroups(null, "the daemon may not write to " + folder);
     }
 
-    /** The resource's control group, created on demand. */
+    /** A move needs the right to write to the nearest group above both its ends. */
+    private static boolean mayLeaveOwnGroup(Path root) throws IOException {
+        return Files.isWritable(root.resolve("cgroup.procs"))
+                || Files.readAllLines(Path.of("/proc/self/cgroup")).stream()
+                        .anyMatch(line -> (line + "/").startsWith("0::/quorate/"));
+    }
+
+    /** The resource's control group, created on demand. If that fails, so does entering it. */
     Optional<Path> of(String resource) {
         if (folder == null) {
             return Optional.empty();
         }
+        var group = folder.resolve(resource);
         try {
             // The last way is the slowest, but says what is wrong.
-            var group = folder.resolve(resource);
-            return Optional.of(group.toFile().isDirectory() || group.toFile().mkdir()
-                    ? group
-                    : Files.createDirectories(group));
+            if (!group.toFile().isDirectory() && !group.toFile().mkdir()) {
+                Files.createDirectories(group);
+            }
         } catch (IOException e) {
             LOG.warn("no control group resource={}: {}", resource, e.getMessage());
-            return Optional.empty();
         }
+        return Optional.of(group);
     }
 
     /** The parent folder of the groups, for the guardian. */
@@ -104,20 +105,17 @@ final class ResourceCgroups {
                 : Optional.of("the cgroup freezer needs Linux 5.2");
     }
 
-    /** Freezes the resource's processes. Returns whether the kernel confirmed that within the limit. */
-    boolean freeze(String resource, Duration limit) throws IOException {
-        var group = of(resource).orElseThrow(() -> new IOException("it has no control group"));
-        Files.writeString(group.resolve(FREEZE), "1", StandardOpenOption.WRITE);
-        long end = System.nanoTime() + limit.toNanos();
-        boolean isOver = false;
-        while (!Files.readAllLines(group.resolve("cgroup.events")).contains("frozen 1")) {
-            if (isOver) {
-                return false;
-            }
-            LockSupport.parkNanos(POLL.toNanos());
-            isOver = System.nanoTime() - end >= 0;
+    /** Moves a process into the resource's group. Returns false if the kernel refuses. */
+    boolean takeIn(String resource, long pid) {
+        try {
+            var group = of(resource).orElseThrow(() -> new IOException("there is none"));
+            Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid), StandardOpenOption.WRITE);
+            return true;
+        } catch (IOException e) {
+            LOG.debug("not moved into its control group resource={} pid={}: {}", resource, pid,
+                    e.getMessage());
+            return false;
         }
-        return true;
     }
 
     /** Whether a process that entered the resource's group would freeze. */
@@ -233,18 +231,5 @@ final class ResourceCgroups {
             LOG.debug("control group={} goes away: {}", group, e.getMessage());
         }
         return pids;
-    }
-
-    private static Optional<Path> mount() {
-        List<String> mounts;
-        try {
-            mounts = Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1);
-        } catch (IOException e) {
-            return Optional.empty();
-        }
-        return mounts.stream().map(line -> line.split(" ", -1))
-                .filter(fields -> fields.length > 2 && fields[2].equals("cgroup2"))
-                .map(fields -> Path.of(fields[1]))
-                .findFirst();
     }
 }

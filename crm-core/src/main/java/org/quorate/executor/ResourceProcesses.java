@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.executor.ProcessTable.Stat;
@@ -12,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and kills the processes of resources, for isolation when a stop did not finish
- * (docs/design/isolation.md). A process belongs to a resource by control group, environment mark or pid file.
+ * Finds the processes of resources (docs/design/isolation.md), and kills them for a drill or after the trial
+ * of an agent. A process belongs to a resource by control group, environment mark or pid file.
  * So do its descendants and the members of a session that it leads.
  */
 public final class ResourceProcesses {
@@ -59,11 +60,16 @@ public final class ResourceProcesses {
                 .findFirst().or(() -> members(resource::equals, Set.of()).stream().filter(test).findFirst());
     }
 
-    /** A process of the resource that is not in its control group, if there is one. */
-    Optional<Long> escaped(String resource) {
+    /** The processes of the resource that are not in its control group, among the pids that pass the test. */
+    List<Long> outside(String resource, LongPredicate among) {
+        var scan = marked.among(among);
         var inside = cgroups.processes(resource);
-        return members(resource::equals, inside).stream().map(Stat::pid).filter(pid -> !inside.contains(pid))
-                .findFirst();
+        return members(scan, resource::equals, inside).stream().map(Stat::pid)
+                .filter(pid -> !inside.contains(pid) && isRunning(pid)).toList();
+    }
+
+    private static boolean isRunning(long pid) {
+        return ProcessTable.stat(pid).filter(stat -> !stat.isZombie()).isPresent();
     }
 
     /** The resource's top-level processes: those whose parent does not belong to it. */
@@ -94,7 +100,10 @@ public final class ResourceProcesses {
 
     /** @param known pids of these resources; one just killed still identifies the children that it started */
     private List<Stat> members(Predicate<String> resources, Set<Long> known) {
-        var scan = marked.since(System.nanoTime());
+        return members(marked.since(System.nanoTime()), resources, known);
+    }
+
+    private List<Stat> members(MarkedProcesses.Scan scan, Predicate<String> resources, Set<Long> known) {
         var all = scan.all();
         var pids = new HashSet<>(known);
         pids.addAll(traces.detached(resources));

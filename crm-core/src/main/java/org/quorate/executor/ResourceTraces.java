@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records what resources set up on this node while their agents run, so that the daemon or the guardian can
+ * Records what resources set up on this node while their agents run, so that the guardian can
  * remove it without the agents. Thread-safe, if each resource runs one agent at a time.
  */
 final class ResourceTraces {
@@ -87,7 +87,7 @@ final class ResourceTraces {
         return outcome;
     }
 
-    private static boolean mayBringUp(AgentCall call) {
+    static boolean mayBringUp(AgentCall call) {
         return switch (call.action()) {
             case START, PROMOTE, MIGRATE_FROM, RELOAD, RELOAD_AGENT ->
                 !call.agent().standard().equals("stonith");
@@ -104,14 +104,18 @@ final class ResourceTraces {
         return unkillables;
     }
 
-    /** Removes the addresses that a resource brought up; returns how many. */
-    int removeAddresses(String resource) {
-        return addresses.remove(resource);
+    /** Call when the guardian has killed the resource, and so has removed its addresses and their record. */
+    void killed(String resource) {
+        addresses.removed(resource);
     }
 
-    /** Removes the routes, rules and virtual servers that a resource set up. */
-    void removeKernelState(String resource) {
-        kernel.remove(resource);
+    /** Records the process in the pid file of a start whose agent has just ended. */
+    void recordServices(String resource) {
+        try {
+            services.record(resource);
+        } catch (IOException e) {
+            LOG.error("cannot record services resource={} why=\"{}\"", resource, e.getMessage());
+        }
     }
 
     /** Records the process in a running resource's pid file, if the recorded one has ended. */
@@ -123,9 +127,9 @@ final class ResourceTraces {
         }
     }
 
-    /** Removes a resource's addresses for a pause: they stay on record. */
-    void withdrawAddresses(String resource) throws IOException {
-        addresses.withdraw(resource);
+    /** Takes note of addresses that the guardian has removed for a pause, each as the kernel described it. */
+    void withdrawn(String resource, List<byte[]> told) {
+        addresses.withdrawn(resource, told);
     }
 
     /** Announces the IPv4 addresses of a resource, and returns the others. */

@@ -107,10 +107,12 @@ final class Rtnetlink {
         }
     }
 
-    /** Puts a removed address back, with its label and scope. Returns false if the kernel refuses. */
-    static boolean restore(Told removed) throws IOException {
+    /** Puts a removed address back, with its label and scope, from the body of the kernel's message. */
+    static void restoreIfVersion4(byte[] told) throws IOException {
         try (var kernel = new NetlinkSocket()) {
-            return kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, removed.told());
+            if (told[0] == AF_INET && !kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, ByteBuffer.wrap(told))) {
+                throw new IOException("the kernel refuses " + kernel.told(told).address());
+            }
         }
     }
 

@@ -72,6 +72,10 @@ public final class EntryEvents {
                     + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));
             case Command.SilenceNoted(var node, _, var silence, _) ->
                 node(node, "has not come back within the grace of " + Durations.text(silence));
+            case Command.AllowanceAsked(var node, _, var length, _) -> node(node, length.isZero()
+                    ? "can take its resources down within the usual time again"
+                    : "needs " + Durations.text(length)
+                            + " more to take its resources down, and takeovers wait for that");
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
             case Command.AdoptTransition(var transition, _) -> adopted(transition);

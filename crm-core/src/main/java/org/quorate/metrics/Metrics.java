@@ -11,6 +11,7 @@ import org.quorate.state.Owners;
 import org.quorate.state.Progress;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.GuardianTiming;
 
 /**
  * All that a node tells Prometheus.
@@ -19,7 +20,7 @@ import org.quorate.status.ClusterStatus;
  * @param certificate this node's; empty with {@code security=insecure}
  */
 public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeats, Failovers.Tally failovers,
-        Optional<Validity> certificate) {
+        Optional<Validity> certificate, Optional<GuardianTiming> guardian) {
 
     /** When a certificate begins and ends. */
     public record Validity(Instant from, Instant until) {}
@@ -60,6 +61,15 @@ public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeat
         return out.bytes();
     }
 
+    private void isolation(Exposition out, GuardianTiming timing) {
+        out.gauge("quorate_isolation_takes_seconds",
+                "How long the guardian expects to need to take this node's resources down")
+                .seconds(timing.takes());
+        timing.worstMargin(Owners.timings(state.configuration())).ifPresent(margin -> out.gauge(
+                "quorate_isolation_margin_seconds",
+                "The least that was left of the isolation budget when a resource was down").seconds(margin));
+    }
+
     private void heartbeats(Exposition out) {
         out.gauge("quorate_lease_seconds", "How long a lease lasts")
                 .seconds(Owners.timings(state.configuration()).lease());
@@ -68,6 +78,7 @@ public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeat
                 .seconds(status.quorum().isQuorate() ? heartbeats.leaseLeft() : Duration.ZERO);
         out.gauge("quorate_heartbeat_lateness_seconds",
                 "The most that a heartbeat was late in the last minute").seconds(heartbeats.lateness());
+        guardian.ifPresent(timing -> isolation(out, timing));
         out.family("quorate_leases_ended_total", "counter", "How often this daemon has lost its lease")
                 .sample(heartbeats.leasesEnded());
         out.family("quorate_leader_changes_total", "counter", "How often this daemon has seen a new leader")

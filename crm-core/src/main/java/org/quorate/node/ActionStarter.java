@@ -36,18 +36,19 @@ final class ActionStarter {
         var ready = Readiness.ready(step.cluster(), step.self(), mine, actions.succeeded(), actions.failed());
 
         // Nothing is brought up until what was paused runs again, because it may depend on that.
-        boolean isPausing = !ready.isEmpty() && PauseSteps.areUnderWay(step);
+        // Nor while the guardian has too little time for what runs already.
+        boolean isHeldBack = !ready.isEmpty()
+                && (PauseSteps.areUnderWay(step) || TermsConfirmation.awaitsAllowance(step));
         int begun = 0;
         for (var action : urgentFirst(ready)) {
             if (hasRoom(step, action) && !step.state.actions().hasSeen(action.id())
-                    && !(isPausing && bringsUp(action.work()))) {
+                    && !(isHeldBack && bringsUp(action.work()))) {
                 consider(step, action);
                 if (step.state.actions().hasSeen(action.id()) && ++begun == MOST_PER_STEP) {
                     step.hasMoreToDo = true;
                     return;
                 }
             }
-            step.hasWaitingActions |= !step.state.actions().hasSeen(action.id());
         }
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.node;
 
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
@@ -46,6 +47,22 @@ final class IsolationPhase {
         PauseSteps.pause(step, toPause);
         release(step, givenAway, "the cluster has given them to another node");
         release(step, due, "no lease is held");
+    }
+
+    /** The guardian was first, so the hold is due now. Its pause tells whether the resource has survived. */
+    static void closed(NodeStep step, ResourceId id) {
+        if (step.state.phase() instanceof Phase.Gone || step.state.phase() instanceof Phase.Away) {
+            return;
+        }
+        step.holds().of(id).filter(hold -> hold.stage() == Stage.RUNNING || hold.stage() == Stage.RESUMING)
+                .ifPresent(hold -> {
+                    var due = new TreeMap<>(Map.of(id, hold));
+                    if (hold.isToBePaused()) {
+                        PauseSteps.pause(step, due);
+                    } else {
+                        release(step, due, "the guardian has taken it down");
+                    }
+                });
     }
 
     /** Without a deadline nothing is stopped while a lease is held, or before its agent is known. */

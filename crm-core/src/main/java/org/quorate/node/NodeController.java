@@ -20,31 +20,11 @@ public final class NodeController {
     private NodeController() {}
 
     /** The new state and the effects of an event. */
-    public record Step(LocalState state, List<NodeEffect> effects, Pace pace) {
+    public record Step(LocalState state, List<NodeEffect> effects) {
 
         public Step {
             effects = List.copyOf(effects);
         }
-
-        /** What stands for the last step before the first. */
-        public static Step before(LocalState initial) {
-            return new Step(initial, List.of(), Pace.BUSY);
-        }
-    }
-
-    /** What renewals of the lease do, until another event comes. */
-    public enum Pace {
-        /** They change nothing but its end. Only the newest is needed, just before that event. */
-        AT_REST,
-        /** They only postpone the deadlines. */
-        STEADY,
-        /** They may do anything. */
-        BUSY
-    }
-
-    /** The same as the step from the last one's state, but cheaper for a steady node's renewal. */
-    public static Step step(Step last, List<NodeEvent> events, Now now) {
-        return Renewals.postponed(last, events, now).orElseGet(() -> step(last.state(), events, now));
     }
 
     public static Step step(LocalState before, NodeEvent event, Now now) {
@@ -81,7 +61,7 @@ public final class NodeController {
         var effects = new ArrayList<>(step.effects());
         GuardEffects.instruct(before, step.state, effects);
         WakeUps.next(step).ifPresent(effects::add);
-        return new Step(step.state, effects, Renewals.pace(step, events, effects));
+        return new Step(step.state, effects);
     }
 
     /**
@@ -140,6 +120,8 @@ public final class NodeController {
             case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
             case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
             case NodeEvent.Killed(var resource) -> IsolationPhase.killed(step, resource);
+            case NodeEvent.Closed(var resource) -> IsolationPhase.closed(step, resource);
+            case NodeEvent.AllowanceNeeded(var length) -> TermsConfirmation.askForAllowance(step, length);
             case NodeEvent.Paused paused -> PauseSteps.paused(step, paused);
             case NodeEvent.Resumed resumed -> PauseSteps.resumed(step, resumed);
             case NodeEvent.Examined examined -> TermsConfirmation.examined(step, examined);

@@ -45,8 +45,8 @@ public sealed interface NodeEffect {
     record Instruct(GuardOrders orders) implements NodeEffect {}
 
     /**
-     * Pause the resource at once: end its running agent, suspend its monitors, remove its addresses, freeze
-     * its processes, and record that. It may be paused already, or resuming. If the pause is not certain,
+     * Have the guardian pause the resource at once, and end its running agent and suspend its monitors.
+     * It may be paused already, or resuming. If the pause is not certain,
      * kill it. Answer with {@link NodeEvent.Paused}.
      */
     record Pause(ResourceId resource) implements NodeEffect {}

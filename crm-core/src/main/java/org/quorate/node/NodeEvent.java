@@ -67,6 +67,17 @@ public sealed interface NodeEvent {
     /** A stop was late, and the resource's processes and addresses are gone. Its stop may still run. */
     record Killed(ResourceId resource) implements NodeEvent {}
 
+    /**
+     * The guardian has paused or killed a resource at its deadline, or is about to. That counts even if the
+     * lease has returned since. The event may be repeated.
+     */
+    record Closed(ResourceId resource) implements NodeEvent {}
+
+    /**
+     * The guardian needs another allowance than this node has. The event is repeated until it has that one.
+     */
+    record AllowanceNeeded(Duration length) implements NodeEvent {}
+
     /** A pause has ended. If it is not certain, the resource was killed. */
     record Paused(ResourceId resource, boolean isCertain) implements NodeEvent {}
 

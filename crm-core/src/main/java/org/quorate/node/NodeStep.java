@@ -16,8 +16,6 @@ final class NodeStep {
     LocalState state;
     /** Whether work was left to the next step. */
     boolean hasMoreToDo;
-    /** Whether an action is ready and may not begin yet. */
-    boolean hasWaitingActions;
     private final List<NodeEffect> effects = new ArrayList<>();
 
     /** The state for which the holds were last computed; null if something else has changed them since. */

@@ -1,18 +1,20 @@
 package org.quorate.node;
 
-import java.util.stream.Stream;
-import org.quorate.state.Work;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.Activity;
+import org.quorate.state.Allowances;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.TermsChanges;
+import org.quorate.state.Work;
 
 /**
  * Confirms changed terms to the log, after the guardian has them and the executor has found that the
@@ -110,6 +112,19 @@ final class TermsConfirmation {
     private static boolean mayHaveProcess(NodeStep step, ResourceId id) {
         var activity = step.cluster().resource(id).on(step.self()).activity();
         return activity.mayRun() || activity instanceof Activity.Unknown;
+    }
+
+    static void askForAllowance(NodeStep step, Duration length) {
+        if (step.holdsLease() && !length.equals(Allowances.of(step.cluster(), step.self()))) {
+            step.offer(new Command.AllowanceAsked(step.self(), step.mine(), length, step.now.wall()));
+        }
+    }
+
+    /** Whether the guardian has more to do than the terms give it time for, and longer ones are asked for. */
+    static boolean awaitsAllowance(NodeStep step) {
+        return step.state.outbox().open().values().stream()
+                .anyMatch(submit -> submit.command() instanceof Command.AllowanceAsked asked
+                        && asked.length().compareTo(Allowances.of(step.cluster(), step.self())) > 0);
     }
 
     static void examined(NodeStep step, NodeEvent.Examined examined) {

@@ -47,6 +47,7 @@ public final class Apply {
             case Command.TurnOnGraces _ -> Graces.turnedOn(state);
             case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
             case Command.SilenceNoted noted -> Graces.noted(state, noted);
+            case Command.AllowanceAsked asked -> Allowances.asked(state, asked);
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);
             case Command.SetAttributes attributes -> Presences.attributes(state, attributes);
             case Command.AdoptTransition adopt -> Adoption.apply(state, adopt);

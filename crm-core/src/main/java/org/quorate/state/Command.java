@@ -119,6 +119,10 @@ public sealed interface Command {
      */
     record SilenceNoted(NodeName node, long since, Duration silence, Instant at) implements Command {}
 
+    /** A member's guardian needs that long beyond the isolation budget. Zero gives an allowance back. */
+    record AllowanceAsked(NodeName node, Incarnation incarnation, Duration length,
+            Instant at) implements Command {}
+
     /** The DC's decision. Refused when anything relevant was committed since {@code basedOn}. */
     record AdoptTransition(Transition transition, Instant at) implements Command {}
 

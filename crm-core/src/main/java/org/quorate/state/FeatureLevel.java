@@ -40,8 +40,10 @@ public final class FeatureLevel {
     /** Tokens, enforced ACLs and drills. */
     public static final int ACCESS = 11;
 
+    /** More time for a node's guardian. */
+    public static final int ALLOWANCES = 12;
     /** The highest level that this version supports. */
-    public static final int NEWEST = ACCESS;
+    public static final int NEWEST = ALLOWANCES;
 
     private FeatureLevel() {}
 
@@ -70,6 +72,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (Allowances.areInUse(state)) {
+            return ALLOWANCES;
+        }
         if (!state.cib().access().equals(Access.NONE)) {
             return ACCESS;
         }

@@ -41,6 +41,7 @@ final class TermsRule {
     /** In a pair waiting proves nothing, and a dead peer must not stop the survivor's resources. */
     private final boolean isPair;
     private final Map<Family, Need> needs = new HashMap<>();
+    private final Map<NodeName, Duration> allowances = new HashMap<>();
 
     /** The at-most-one resources that must run together on a node, named by the first. */
     private record Family(ResourceId first, NodeName node) {}
@@ -87,13 +88,16 @@ final class TermsRule {
         }
         var need = needs.computeIfAbsent(new Family(together.of(id).getFirst(), node), this::need);
         var stopTime = need.guard() == Guard.WATCHDOG ? STOP_BEFORE_RESET : Duration.ZERO;
+        var allowance = need.guard().hasDeadline()
+                ? allowances.computeIfAbsent(node, _ -> Allowances.of(state, node))
+                : Duration.ZERO;
         if (!isQuorumGivenUp || !need.guard().hasDeadline()) {
-            return priced(id, node, need.guard(), need.graceOrDefault(), stopTime);
+            return priced(id, node, need.guard(), need.graceOrDefault(), stopTime.plus(allowance));
         }
         var stopping = need.stopping().compareTo(LONGEST_STOP) < 0 ? need.stopping() : LONGEST_STOP;
         return priced(id, node, need.guard() == Guard.PAUSE ? Guard.STOP : need.guard(),
                 longer(need.graceOrDefault(), Graces.withoutQuorum(state.configuration())),
-                longer(stopTime, stopping));
+                longer(stopTime, stopping).plus(allowance));
     }
 
     private Need need(Family family) {

@@ -108,6 +108,7 @@ final class RandomValues {
             case 2 -> one(new Command[]{new Command.NodeLost(node(), incarnation(), text(), instant()),
                     new Command.TurnOnGraces(instant()),
                     new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
+                    new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
                     new Command.SilenceNoted(node(), number(), duration(), instant())});
             case 3 -> new Command.NodeLeaving(node(), incarnation(), instant());
             case 4 -> new Command.NodeLeft(node(), incarnation(), instant());

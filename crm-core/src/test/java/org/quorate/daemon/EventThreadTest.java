@@ -29,17 +29,6 @@ class EventThreadTest {
     }
 
     @Test
-    void aRestKeepsOnlyTheNewestRenewalAndEndsWithAnotherEvent() {
-        thread.rest();
-        thread.offerUnlessResting("renewal 1");
-        thread.offerUnlessResting("renewal 2");
-        thread.offer("lease ended");
-        thread.offerUnlessResting("renewal 3");
-
-        expect("renewal 2", "lease ended", "renewal 3");
-    }
-
-    @Test
     void aWaitingRenewalComesBeforeAnOverdueTimer() {
         thread.wakeAt(System.nanoTime());
         thread.offer("renewal");
@@ -61,19 +50,10 @@ class EventThreadTest {
             Thread.startVirtualThread(() -> loop.offer("result"));
             await().until(stalled::hasQueuedThreads);
 
-            loop.offerUnlessResting("renewal");
+            loop.offer("renewal");
 
             stalled.release();
             await().untilAsserted(() -> assertThat(handled).containsExactly("renewal", "result"));
         }
-    }
-
-    @Test
-    void noRestBeginsWhileAnEventWaits() {
-        thread.offer("lease ended");
-        thread.rest();
-        thread.offerUnlessResting("renewal");
-
-        expect("lease ended", "renewal");
     }
 }

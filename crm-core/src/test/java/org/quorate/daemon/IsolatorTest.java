@@ -47,7 +47,8 @@ class IsolatorTest {
                 cd "$HA_RSCTMP" && eval "$OCF_RESKEY_script" && echo "$OCF_RESOURCE_INSTANCE" >>stopped
                 """);
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
-        var folders = new ExecutorSettings.Folders(folder, folder, folder, folder, folder,
+        var folders = new ExecutorSettings.Folders(folder, folder,
+                Path.of("../resource-agents/helpers").toAbsolutePath(), folder, folder,
                 folder.resolve("run"));
         executor = LocalExecutor.open(
                 new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4,

@@ -85,19 +85,31 @@ class GuardianHoldsTest {
     }
 
     @Test
-    void killsTheDaemonAndWhatIsDueThenGuardsTheRest() throws IOException {
+    void killsWhatIsDueAndSparesTheDaemonThenGuardsTheRest() throws IOException {
         long unheld = shop.service("edge");
         var holds = Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG));
 
         files.write(SampleHolds.orders(ZERO, holds));
 
         awaitLog("gave up resources");
-        assertThat(List.of(daemon.pid(), web)).noneMatch(ExecutorFixture::isAlive);
-        assertThat(List.of(db, guardian.pid())).allMatch(ExecutorFixture::isAlive);
+        assertThat(isAlive(web)).isFalse();
+        assertThat(run.resolve("closed/web")).exists();
+        assertThat(List.of(db, daemon.pid(), guardian.pid())).allMatch(ExecutorFixture::isAlive);
         files.write(SampleHolds.orders(LONG.negated(), holds));
         awaitDeath(db);
+        daemon.destroyForcibly();
         awaitDeath(guardian.pid());
         assertThat(isAlive(unheld)).isTrue();
+    }
+
+    @Test
+    void killsADaemonThatStandsStillWhileItOpensTheResource() throws IOException {
+        Files.createFile(run.resolve("opening/web"));
+
+        files.write(SampleHolds.orders(ZERO, Map.of("web", SampleHolds.of(Guard.STOP, ZERO))));
+
+        awaitLog("gave up resources");
+        assertThat(List.of(daemon.pid(), web)).noneMatch(ExecutorFixture::isAlive);
     }
 
     @Test
@@ -159,13 +171,15 @@ class GuardianHoldsTest {
     @Test
     void pausesWhatCanBePausedAndKillsWhatHasEscapedItsGroup() throws IOException {
         needsFreezer();
-        shop.leaveGroup(db);
+        shop.run(shop.detached("db", ""));
+        shop.leaveGroup(shop.pidIn("service.pid"));
 
         files.write(SampleHolds.orders(ZERO,
                 Map.of("web", SampleHolds.of(Guard.PAUSE, ZERO), "db", SampleHolds.of(Guard.PAUSE, ZERO))));
 
-        awaitLog("gave up resources");
-        assertThat(isAlive(db)).isFalse();
+        awaitLog("gave up resources: db");
+        awaitLog("paused web");
+        assertThat(isAlive(db) || isAlive(shop.pidIn("service.pid"))).isFalse();
         assertThat(shop.isFrozen("db")).isFalse();
         assertThat(isAlive(web) && shop.isFrozen("web")).isTrue();
         assertThat(restart()).isInstanceOfSatisfying(Inheritance.Listed.class,

@@ -77,7 +77,7 @@ class GuardianTest {
     }
 
     @Test
-    void killsAStoppedDaemonFirstAndThenItsResources() throws Exception {
+    void killsADaemonOfAnEarlierReleaseFirstAndThenItsResources() throws Exception {
         var guardian = watch();
         assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(daemon.pid())).start().waitFor())
                 .isZero();
@@ -249,9 +249,10 @@ class GuardianTest {
 
     @Test
     void reportsWhenNoGuardianCanBeStarted() throws Exception {
-        for (var module : List.of("Addresses.pm", "Changes.pm", "Files.pm", "Orders.pm", "Processes.pm",
-                "Watchdog.pm")) {
-            Files.copy(SCRIPT.resolveSibling(module), shop.settings.folders().run().resolve(module));
+        try (var modules = Files.newDirectoryStream(SCRIPT.getParent(), "*.pm")) {
+            for (var module : modules) {
+                Files.copy(module, shop.settings.folders().run().resolve(module.getFileName()));
+            }
         }
         var script = Files.copy(SCRIPT, shop.settings.folders().run().resolve("guardian-copy"));
         var lost = new AtomicReference<String>();

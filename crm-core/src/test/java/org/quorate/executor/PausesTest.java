@@ -19,7 +19,6 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
 import org.quorate.executor.ExecutorSettings.Tracking;
-import org.quorate.state.Guard;
 
 class PausesTest {
 
@@ -89,12 +88,14 @@ class PausesTest {
     }
 
     @Test
-    void aProcessOutsideTheGroupMakesItAKill() throws IOException {
-        shop.leaveGroup(web);
+    void aRecordedProcessOutsideTheGroupMakesItAKill() throws IOException {
+        shop.run(shop.detached("web", ""));
+        long outside = shop.pidIn("service.pid");
+        shop.leaveGroup(outside);
 
         assertThat(pause()).isFalse();
 
-        assertThat(isAlive(web)).isFalse();
+        assertThat(isAlive(web) || isAlive(outside)).isFalse();
         assertThat(resume()).isFalse();
     }
 
@@ -127,20 +128,6 @@ class PausesTest {
         assertThat(outcome.code()).isEqualTo(ExitCode.OK);
         assertThat(shop.file("woke")).doesNotExist();
         assertThat(record()).doesNotExist();
-    }
-
-    @Test
-    void aPauseThatTheDaemonDoesNotKnowOfIsLeftToTheMonitor() throws IOException {
-        pause();
-        shop.startNextLife();
-        shop.executor.follow(
-                SampleHolds.orders(Duration.ofHours(1),
-                        Map.of("web", SampleHolds.of(Guard.PAUSE, Duration.ZERO))));
-
-        shop.executor.monitors().repeat(99, call(AgentAction.MONITOR, "exit 7"), Duration.ofMillis(100));
-
-        await().until(() -> !shop.monitored.isEmpty());
-        assertThat(isAlive(web)).isFalse();
     }
 
     @Test

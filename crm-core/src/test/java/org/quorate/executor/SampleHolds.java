@@ -20,6 +20,13 @@ final class SampleHolds {
                 new Hold.Offsets(nanos, nanos, nanos, nanos));
     }
 
+    /** One that is killed this long after the base, and that its node gives up earlier by the slack. */
+    static Hold due(Duration after, Duration slack) {
+        long nanos = after.toNanos();
+        return new Hold(Guard.STOP, Hold.Holding.START, Hold.Stage.RUNNING, Hold.NEVER, Hold.Follows.LEASE,
+                new Hold.Offsets(nanos - slack.toNanos(), nanos, nanos, Hold.NEVER));
+    }
+
     /** Orders whose base is this far from now, in whole milliseconds. */
     static GuardOrders orders(Duration base, Map<String, Hold> holds) {
         var all = new TreeMap<ResourceId, Hold>();

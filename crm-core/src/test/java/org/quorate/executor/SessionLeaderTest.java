@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** With input a shell prepares the process, and without it calls of libc do. The two must not differ. */
+/** Each test runs with and without input for the process. */
 @ParameterizedClass
 @ValueSource(strings = {"", "input"})
 class SessionLeaderTest {
@@ -122,14 +122,42 @@ class SessionLeaderTest {
     }
 
     @Test
-    void oneThatNobodyAwaitsIsReapedWhenItEnds() throws IOException {
-        var child = shell("exec sleep 60", Map.of());
-        child.close();
-        assertThat(child.isReaped()).isFalse();
+    void whatBringsSomethingUpDoesNotRunIfItsResourceIsClosed() throws IOException, InterruptedException {
+        var closed = folder.resolve("closed");
+        var guarded = Map.of(AgentEnvironment.CLOSED, closed.toString());
+        assertThat(shell("echo \"ran$QUORATE_CLOSED\"", guarded).await(LIMIT)).hasValue(0);
+        assertThat(file("out")).hasContent("ran");
 
-        child.kill();
+        Files.createDirectory(closed);
 
-        await().atMost(LIMIT).until(() -> ProcessTable.stat(child.pid()).isEmpty());
+        assertThat(shell("echo ran", guarded).await(LIMIT)).hasValue(1);
+        assertThat(file("out")).isEmptyFile();
+        assertThat(file("record")).as("it is known before it looks").isNotEmptyFile();
+    }
+
+    @Test
+    void onlyWhatBringsSomethingUpNeedsItsControlGroup() throws IOException, InterruptedException {
+        var missing = folder.resolve("no-group").toString();
+
+        assertThat(shell("exit 5", Map.of(AgentEnvironment.CGROUP, missing)).await(LIMIT)).hasValue(5);
+        assertThat(shell("exit 5", Map.of(AgentEnvironment.CGROUP, missing, AgentEnvironment.CLOSED,
+                folder.resolve("open").toString())).await(LIMIT)).hasValue(1);
+        assertThat(file("error")).content().contains("cannot enter the control group " + missing);
+    }
+
+    /** The daemon has -1000 from its unit. Without privileges a process can only raise its value. */
+    @Test
+    void itDoesNotInheritTheDaemonsProtectionFromTheOomKiller() throws IOException, InterruptedException {
+        var own = Path.of("/proc/self/oom_score_adj");
+        var before = Files.readString(own);
+        Files.writeString(own, "1");
+        try {
+            assertThat(shell("cat " + own, Map.of()).await(LIMIT)).hasValue(0);
+        } finally {
+            Files.writeString(own, before);
+        }
+
+        assertThat(file("out")).hasContent("0");
     }
 
     @Test
@@ -174,7 +202,7 @@ class SessionLeaderTest {
         var groups = ResourceCgroups.open("test-" + UUID.randomUUID());
         assumeTrue(groups.obstacleToFreezing().isEmpty(), "needs a writable cgroup v2");
         try {
-            assertThat(groups.freeze("web", LIMIT)).isTrue();
+            Files.writeString(groups.of("web").orElseThrow().resolve("cgroup.freeze"), "1");
             var child = shell("echo ran",
                     Map.of(AgentEnvironment.CGROUP, groups.of("web").orElseThrow().toString()));
             await().atMost(LIMIT).until(() -> groups.processes("web").equals(Set.of(child.pid())));

@@ -35,7 +35,6 @@ final class OneNode {
     private GuardOrders orders = GuardOrders.NONE;
     final List<NodeEffect> effects = new ArrayList<>();
     LocalState local;
-    NodeController.Step last;
     long now = START;
     Duration wallStep = Duration.ZERO;
 
@@ -43,7 +42,6 @@ final class OneNode {
         this.story = story;
         local = LocalState.initial(
                 new LocalState.Self(n("n1"), life, traits, inheritance, LocalState.Pausing.POSSIBLE));
-        last = NodeController.Step.before(local);
     }
 
     /** A node that has not joined yet, in a cluster where others have. */
@@ -101,11 +99,11 @@ final class OneNode {
 
     /** Several events are one batch. */
     List<NodeEffect> tell(NodeEvent... events) {
-        last = CheckedStep.after(last, List.of(events),
+        var step = NodeController.step(local, List.of(events),
                 new Now(Story.NOON.plusNanos(now).plus(wallStep), now));
-        local = last.state();
+        local = step.state();
         effects.clear();
-        effects.addAll(last.effects());
+        effects.addAll(step.effects());
         all(NodeEffect.Instruct.class).forEach(instruct -> orders = instruct.orders());
         return effects;
     }

@@ -46,7 +46,7 @@ final class TinyNode {
     private final SortedMap<Long, Watch> watches = new TreeMap<>();
     private final SortedMap<ActionId, TakeoverQuestion> questions = new TreeMap<>();
     private final Set<ActionId> running = new HashSet<>();
-    private NodeController.Step last;
+    private LocalState local;
     private DcState dc;
     private Incarnation incarnation = Incarnation.NONE;
     private GuardOrders orders = GuardOrders.NONE;
@@ -58,7 +58,7 @@ final class TinyNode {
     TinyNode(TinyCluster cluster, NodeName name) {
         this.cluster = cluster;
         this.name = name;
-        last = NodeController.Step.before(LocalState.initial(self()));
+        local = LocalState.initial(self());
         dc = DcState.initial(name);
     }
 
@@ -97,7 +97,7 @@ final class TinyNode {
     }
 
     Phase phase() {
-        return last.state().phase();
+        return local.phase();
     }
 
     /** The machine loses its power. */
@@ -120,7 +120,7 @@ final class TinyNode {
         questions.clear();
         running.clear();
         incarnation = Incarnation.NONE;
-        last = NodeController.Step.before(LocalState.initial(self()));
+        local = LocalState.initial(self());
         dc = DcState.initial(name);
         begin();
     }
@@ -168,8 +168,8 @@ final class TinyNode {
             return;
         }
         var mine = life;
-        var step = CheckedStep.after(last, List.of(event), new Now(cluster.wall(), cluster.now()));
-        last = step;
+        var step = NodeController.step(local, event, new Now(cluster.wall(), cluster.now()));
+        local = step.state();
         step.effects().forEach(effect -> perform(effect, mine));
     }
 
@@ -323,6 +323,6 @@ final class TinyNode {
     @Override
     public String toString() {
         return name + " " + (isUp ? isCut ? "cut" : "up" : "down") + " active=" + active + " " + phase()
-                + " " + last.state().lease() + " " + last.state().actions() + " " + said;
+                + " " + local.lease() + " " + local.actions() + " " + said;
     }
 }

@@ -30,7 +30,7 @@ final class EventLoops {
     private final SimulatedEffects performer;
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Queue<DcEvent> undecided = new ArrayDeque<>();
-    private NodeController.Step last;
+    private LocalState local;
     private DcState dc;
     private long nodeWake = NEVER;
     private long dcWake = NEVER;
@@ -46,13 +46,13 @@ final class EventLoops {
     EventLoops(SimulatedDaemon daemon, LocalState local, DcState dc, SimulatedEffects performer) {
         this.daemon = daemon;
         this.machine = daemon.machine();
-        last = NodeController.Step.before(local);
+        this.local = local;
         this.dc = dc;
         this.performer = performer;
     }
 
     LocalState local() {
-        return last.state();
+        return local;
     }
 
     DcState dc() {
@@ -69,7 +69,10 @@ final class EventLoops {
         slowestDecision = nanos;
     }
 
-    /** Pauses the process between its next decision to start a resource and the start itself. */
+    /**
+     * Pauses the process between its next decision to start a resource and the start itself. Every third seed
+     * does so before the guardian gets its orders, and the others after the last look at the clock.
+     */
     void stopAtStart(long nanos) {
         stopAtStart = nanos;
     }
@@ -152,15 +155,12 @@ final class EventLoops {
     private void step(List<NodeEvent> events) {
         var before = local();
         events.forEach(machine.promises()::before);
-        var step = NodeController.step(last, events,
+        var step = NodeController.step(local, events,
                 new Now(machine.clock().wall(), machine.clock().boot()));
-        last = step;
+        local = step.state();
         nodeWake = NEVER;
-        if (stopAtStart > 0 && step.effects().stream().anyMatch(this::isStart)) {
-            long length = stopAtStart;
-            stopAtStart = 0;
-            machine.world().happened(FaultEffect.STOPPED_AT_START);
-            machine.stopDaemon(length);
+        if (machine.world().seed() % 3 == 0 && step.effects().stream().anyMatch(this::isStart)) {
+            stopIfMeantTo();
         }
         machine.world().stepped(machine, before, step.state());
         for (var effect : step.effects()) {
@@ -172,6 +172,16 @@ final class EventLoops {
             }
         }
         daemon.life().run(() -> machine.promises().after(events, step.state().mine()));
+    }
+
+    /** Call before a start runs, when the daemon has made its last check. */
+    void stopIfMeantTo() {
+        if (stopAtStart > 0) {
+            long length = stopAtStart;
+            stopAtStart = 0;
+            machine.world().happened(FaultEffect.STOPPED_AT_START);
+            machine.stopDaemon(length);
+        }
     }
 
     private boolean isStart(NodeEffect effect) {

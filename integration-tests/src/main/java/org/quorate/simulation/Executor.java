@@ -9,13 +9,18 @@ import java.util.Queue;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.SimulatedAgentRun.Purpose;
 
 /** Runs agents for one life of a daemon: one at a time for a resource, in the order given. */
 final class Executor {
+
+    /** The outcome of a call on a resource that the guardian has closed. */
+    static final AgentOutcome STRUCK = new AgentOutcome.CouldNotRun("closed");
 
     private static final class Job {
 
@@ -35,18 +40,23 @@ final class Executor {
 
     private final Machine machine;
     private final Life life;
+    private final SimulatedClosings closings;
+    private final Consumer<ResourceId> closed;
     private final Map<String, Queue<Job>> queues = new HashMap<>();
     private final Map<Object, Job> open = new HashMap<>();
     private final Map<Long, Watch> watches = new HashMap<>();
 
-    Executor(Machine machine, Life life) {
+    /** @param closed is told of a resource that the guardian has closed */
+    Executor(Machine machine, Life life, Consumer<ResourceId> closed) {
+        this.closings = machine.guardian().closings();
+        this.closed = closed;
         this.machine = machine;
         this.life = life;
     }
 
     /** @param key identifies the run until its result is reported */
     void run(Object key, AgentCall call, Purpose purpose, BiConsumer<AgentOutcome, Duration> then) {
-        if (call.action() == org.quorate.agent.AgentAction.STOP) {
+        if (call.action() == AgentAction.STOP) {
             endWatches(call.resource());
         }
         var job = new Job(call, purpose, (outcome, took) -> {
@@ -70,11 +80,64 @@ final class Executor {
             ended(job, new AgentOutcome.CouldNotRun("cancelled"), Duration.ZERO);
             return;
         }
+        if (!admits(job.call)) {
+            ended(job, STRUCK, Duration.ZERO);
+            return;
+        }
         machine.world().trace().add(machine,
                 () -> "run " + job.call.action().word() + " " + job.call.resource());
         Consumer<AgentOutcome> told = outcome -> life.run(
-                () -> ended(job, outcome, job.run == null ? Duration.ZERO : job.run.took()));
+                () -> ended(job, counted(job.call, outcome),
+                        job.run == null ? Duration.ZERO : job.run.took()));
         job.run = SimulatedAgentRun.begin(machine, job.call, job.purpose, told);
+    }
+
+    /** Nothing is brought up on a closed resource. Other calls end its pause, once the node knows of it. */
+    private boolean admits(AgentCall call) {
+        var resource = new ResourceId(call.resource());
+        if (!closings.has(resource)) {
+            return true;
+        }
+        if (call.action().activates() && machine.world().seams().startsWhatIsClosed()) {
+            return true;
+        }
+        boolean isUnnoticed = closings.isUnnoticed(resource);
+        if (isUnnoticed) {
+            closed.accept(resource);
+        }
+        if (isUnnoticed && !bringsDown(call)) {
+            return false;
+        }
+        closings.awaitEnd(resource);
+        closings.noteKilled(resource);
+        return !call.action().activates() || !closings.has(resource);
+    }
+
+    /**
+     * A result counts only if the guardian has not acted meanwhile, or if the resource is down all the same.
+     */
+    private AgentOutcome counted(AgentCall call, AgentOutcome outcome) {
+        var resource = new ResourceId(call.resource());
+        if (!closings.isStruck(resource) || machine.world().seams().startsWhatIsClosed()) {
+            return outcome;
+        }
+        closed.accept(resource);
+        return bringsDown(call) && outcome.code() == ExitCode.OK ? outcome : STRUCK;
+    }
+
+    private static boolean bringsDown(AgentCall call) {
+        return call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
+    }
+
+    /** Does what the daemon does after each write of orders, and once a second. */
+    void lookForClosed() {
+        for (var resource : closings.all()) {
+            if (closings.isUnnoticed(resource)) {
+                closed.accept(resource);
+            } else if (!closings.isStruck(resource)) {
+                closings.reopen(resource);
+            }
+        }
     }
 
     private void ended(Job job, AgentOutcome outcome, Duration took) {
@@ -156,6 +219,10 @@ final class Executor {
         }
         var job = new Job(watch.call, Purpose.ORDERED, (outcome, took) -> {
             if (watch.ended || watch.round != round) {
+                return;
+            }
+            if (outcome.equals(STRUCK)) {
+                life.in(watch.interval.toNanos(), () -> look(watch, round));
                 return;
             }
             if (watch.last == null || !outcome.repeats(watch.last)) {

@@ -159,14 +159,6 @@ final class Machine {
         disk.setUp(number);
     }
 
-    void killDaemon(int number) {
-        var living = daemon;
-        if (living != null && living.life().number() == number) {
-            killDaemon();
-            world.agenda().in(RESTART_DELAY, this::startDaemon);
-        }
-    }
-
     /** Sends SIGKILL to the daemon. Everything else on the machine keeps running. */
     void killDaemon() {
         var living = daemon;

@@ -11,7 +11,9 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
+import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
 import org.quorate.pair.Sight;
@@ -113,8 +115,14 @@ public class Seams {
         return false;
     }
 
-    public boolean guardianSparesTheDaemon() {
+    /** Whether a start or promotion runs although the guardian has closed its resource. */
+    public boolean startsWhatIsClosed() {
         return false;
+    }
+
+    /** What a daemon makes of a resource that it finds closed. */
+    public NodeEvent closed(ResourceId resource) {
+        return new NodeEvent.Closed(resource);
     }
 
     /** Whether a restarted daemon lets the previous daemon's agents keep running. */

@@ -135,7 +135,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
 
     @Override
     public void instruct(GuardOrders orders) {
-        machine.guardian().instruct(orders, life.number());
+        machine.guardian().instruct(orders);
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.agent.AgentCall;
-import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
 import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.lease.HeartbeatEvent;
@@ -37,7 +36,8 @@ final class SimulatedEffects {
     SimulatedEffects(SimulatedDaemon daemon) {
         this.daemon = daemon;
         this.machine = daemon.machine();
-        this.executor = new Executor(machine, daemon.life());
+        this.executor = new Executor(machine, daemon.life(),
+                resource -> daemon.offer(machine.world().seams().closed(resource)));
         this.isolator = new SimulatedIsolator(daemon, executor);
         this.scores = new SimulatedPromotionScores(daemon);
     }
@@ -53,10 +53,7 @@ final class SimulatedEffects {
 
     void perform(NodeEffect effect) {
         switch (effect) {
-            case NodeEffect.RunAction(var action, var call) when stoodStill(call) ->
-                daemon.loops().offer(new NodeEvent.ActionEnded(action,
-                        new AgentOutcome.CouldNotRun("stood still"), Duration.ZERO));
-            case NodeEffect.RunAction(var action, var call) -> run(action, call);
+            case NodeEffect.RunAction(var action, var call) -> begin(action, call);
             case NodeEffect.KillAction(var action) -> executor.cancel(action);
             case NodeEffect.RunFence(var action, var fence) -> fence(action, fence);
             case NodeEffect.StartMonitor(var ticket, var call, var interval) ->
@@ -85,7 +82,8 @@ final class SimulatedEffects {
             }
             case NodeEffect.Instruct(var next) -> {
                 orders = next;
-                machine.guardian().instruct(next, daemon.life().number());
+                machine.guardian().instruct(next);
+                executor.lookForClosed();
             }
             case NodeEffect.Isolate(var chains, var deadline) ->
                 chains.forEach(chain -> isolator.isolate(chain, deadline));
@@ -105,6 +103,22 @@ final class SimulatedEffects {
             case NodeEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);
             case NodeEffect.WakeAt _ ->
                 throw new IllegalStateException("done by the loop");
+        }
+    }
+
+    private void begin(ActionId action, AgentCall call) {
+        if (stoodStill(call)) {
+            daemon.loops().offer(new NodeEvent.Closed(new ResourceId(call.resource())));
+            daemon.loops().offer(new NodeEvent.ActionEnded(action, Executor.STRUCK, Duration.ZERO));
+            return;
+        }
+        if (machine.world().isClaim(call)) {
+            daemon.loops().stopIfMeantTo();
+        }
+        if (daemon.life().isStopped()) {
+            daemon.life().run(() -> run(action, call));
+        } else {
+            run(action, call);
         }
     }
 
@@ -154,8 +168,7 @@ final class SimulatedEffects {
     }
 
     private boolean isTooLate(ResourceId resource) {
-        return orders.isTooLateFor(resource, machine.clock().boot())
-                && !machine.world().seams().guardianSparesTheDaemon();
+        return orders.isTooLateFor(resource, machine.clock().boot());
     }
 
     void takeoverCleared(long question) {

@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.model.ResourceId;
@@ -10,29 +10,31 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 
 /**
- * Simulates the guardian. It polls its orders. When the deadline of a hold passes, it kills the daemon,
- * pauses or kills that resource, and goes on.
+ * Simulates the guardian. It polls its orders. When the deadline of a hold comes, it closes that resource,
+ * pauses or kills it, and goes on. On some machines it has so much to do that it begins earlier.
  */
 final class SimulatedGuardian {
 
-    /** Marks orders inherited from an earlier life. The current daemon is not killed for them. */
-    private static final int NOBODY = 0;
     /** How late the guardian may wake up after a deadline, because of its clock's resolution. */
     private static final long LATE = 3_000_000L;
     /** The polling interval: the longest time until the guardian notices a new or earlier deadline. */
     private static final long WAIT = 50_000_000L;
     private static final long KILLING = 5_000_000L;
 
+    /** How much earlier than a deadline the machines' guardians want to begin. */
+    private static final long[] LEADS = {0, 0, 100_000_000L, 1_000_000_000L};
+
     private final Machine machine;
     private final World world;
     private final SimulatedWatchdog watchdog;
-    /** The resources whose deadline in the current orders has been enforced. */
-    private final Set<ResourceId> enforced = new HashSet<>();
+    /** The deadlines of the current orders that have been enforced. */
+    private final Map<ResourceId, Long> enforced = new HashMap<>();
     /** The holds that have expired, and whose resources are about to be paused or killed. */
     private final SortedMap<ResourceId, Hold> expired = new TreeMap<>();
+    private final SimulatedClosings closings = new SimulatedClosings(this::enforce, this::orders);
     private GuardOrders orders = GuardOrders.NONE;
     private long deadline = Hold.NEVER;
-    private int responsible = NOBODY;
+    private boolean areOrdersInherited = true;
     private long wakesBy;
     private long wakesAt = Hold.NEVER;
     private int wake;
@@ -47,20 +49,24 @@ final class SimulatedGuardian {
         return orders;
     }
 
-    void instruct(GuardOrders next, int life) {
+    SimulatedClosings closings() {
+        return closings;
+    }
+
+    void instruct(GuardOrders next) {
         if (!world.power().isGuarded(machine.name())) {
             return;
         }
-        if (responsible == NOBODY) {
-            collectExpired();
+        if (areOrdersInherited) {
+            collectExpired(machine.clock().boot());
             enforce();
         }
         if (!next.holds().equals(orders.holds())) {
             world.trace().add(machine, () -> "guardian: " + HoldText.of(next, machine.clock()));
         }
         orders = next;
-        responsible = life;
-        enforced.clear();
+        areOrdersInherited = false;
+        enforced.entrySet().removeIf(done -> next.deadline(done.getKey()) != done.getValue());
         long before = deadline;
         deadline = nextDeadline();
         if (deadline < before) {
@@ -70,10 +76,12 @@ final class SimulatedGuardian {
         watchdog.obey(next);
     }
 
-    /** A new daemon inherits the orders, but is not killed for them. Passed deadlines are enforced first. */
+    /** A new daemon inherits the orders, and opens what was closed. Passed deadlines are enforced first. */
     Inheritance inherit() {
-        responsible = NOBODY;
-        collectExpired();
+        areOrdersInherited = true;
+        enforce();
+        closings.forget();
+        collectExpired(machine.clock().boot());
         enforce();
         return new Inheritance.Listed(orders, machine.services().paused());
     }
@@ -86,17 +94,29 @@ final class SimulatedGuardian {
         wake++;
         enforced.clear();
         expired.clear();
+        closings.forget();
         watchdog.obey(orders);
     }
 
     private long nextDeadline() {
         long next = Hold.NEVER;
         for (var held : orders.holds().entrySet()) {
-            if (!enforced.contains(held.getKey())) {
+            if (!enforced.containsKey(held.getKey())) {
                 next = Math.min(next, held.getValue().guardianAt(orders.base()));
             }
         }
-        return next;
+        return next == Hold.NEVER ? next : next - lead();
+    }
+
+    /** It never begins before a node would give a resource up by itself. */
+    private long lead() {
+        long lead = LEADS[Math.floorMod(world.seed() + machine.name().value().hashCode(), LEADS.length)];
+        for (var hold : orders.holds().values()) {
+            if (hold.guardianOffset() != Hold.NEVER) {
+                lead = Math.min(lead, hold.offsets().guardian() - hold.offsets().release());
+            }
+        }
+        return lead;
     }
 
     private void schedule() {
@@ -119,22 +139,22 @@ final class SimulatedGuardian {
 
     private void look() {
         if (machine.clock().boot() >= deadline) {
-            collectExpired();
+            collectExpired(machine.clock().boot() + lead());
             world.trace().add(machine, () -> "guardian: the deadline of " + expired.keySet() + " has passed");
             world.happened(FaultEffect.GUARDIAN_KILLED);
-            if (responsible != NOBODY && !world.seams().guardianSparesTheDaemon()) {
-                machine.killDaemon(responsible);
-            }
             world.agenda().in(world.dice().between(0, KILLING), this::enforce);
         }
         schedule();
     }
 
-    private void collectExpired() {
-        long now = machine.clock().boot();
+    private void collectExpired(long until) {
         orders.holds().forEach((resource, hold) -> {
-            if (now >= hold.guardianAt(orders.base()) && enforced.add(resource)) {
-                expired.put(resource, hold);
+            long due = hold.guardianAt(orders.base());
+            if (until >= due && enforced.putIfAbsent(resource, due) == null) {
+                boolean isKilledAlready = closings.has(resource) && !expired.containsKey(resource)
+                        && !machine.services().isPaused(resource);
+                expired.put(resource, isKilledAlready ? hold.in(Hold.Stage.RELEASING) : hold);
+                closings.close(resource, due);
             }
         });
         deadline = nextDeadline();

@@ -27,6 +27,7 @@ final class SimulatedIsolator {
     private final SimulatedDaemon daemon;
     private final Machine machine;
     private final Executor executor;
+    private final SimulatedClosings closings;
     /** Identifies the resume of each resource that no pause has overtaken. */
     private final Map<ResourceId, Object> resumes = new HashMap<>();
     private final Map<String, Long> postponed = new HashMap<>();
@@ -35,20 +36,33 @@ final class SimulatedIsolator {
         this.daemon = daemon;
         this.machine = daemon.machine();
         this.executor = executor;
+        this.closings = machine.guardian().closings();
     }
 
     void pause(ResourceId resource) {
         resumes.remove(resource);
         executor.suspend(resource);
-        answerSoon(new NodeEvent.Paused(resource, machine.processes().pause(resource)));
+        closings.awaitEnd(resource);
+        boolean isCertain = closings.has(resource)
+                ? machine.services().isPaused(resource)
+                : machine.processes().pause(resource);
+        if (!isCertain) {
+            closings.noteKilled(resource);
+        }
+        answerSoon(new NodeEvent.Paused(resource, isCertain));
     }
 
     /** @param isTooLate whether the guardian's deadline for the resource has passed */
     void resume(AgentCall start, Predicate<ResourceId> isTooLate) {
         var resource = new ResourceId(start.resource());
-        if (isTooLate.test(resource) || !machine.services().isPaused(resource)) {
+        closings.awaitEnd(resource);
+        if (!machine.services().isPaused(resource)) {
             machine.world().excuses().broke(machine, resource);
             answerSoon(new NodeEvent.Resumed(resource, false));
+            return;
+        }
+        if (!closings.reopen(resource) || isTooLate.test(resource)) {
+            daemon.offer(new NodeEvent.Closed(resource));
             return;
         }
         var key = new Object();
@@ -63,8 +77,10 @@ final class SimulatedIsolator {
         if (SimulatedCib.hasAddress(resource)) {
             executor.run(key, start, Purpose.ORDERED,
                     (outcome, _) -> {
-                        machine.world().excuses().ended(machine, start, outcome);
-                        done.accept(outcome.code() == ExitCode.OK);
+                        if (!outcome.equals(Executor.STRUCK)) {
+                            machine.world().excuses().ended(machine, start, outcome);
+                            done.accept(outcome.code() == ExitCode.OK);
+                        }
                     });
         } else {
             soon(() -> done.accept(true));
@@ -74,8 +90,14 @@ final class SimulatedIsolator {
     void kill(ResourceId resource) {
         resumes.remove(resource);
         executor.suspend(resource);
-        machine.processes().kill(resource);
+        killNow(resource);
         answerSoon(new NodeEvent.Isolated(resource, "killed"));
+    }
+
+    private void killNow(ResourceId resource) {
+        closings.awaitEnd(resource);
+        machine.processes().kill(resource);
+        closings.noteKilled(resource);
     }
 
     void examine(long basedOn, Set<ResourceId> resources) {
@@ -133,7 +155,9 @@ final class SimulatedIsolator {
             var key = new Object();
             running = key;
             executor.run(key, call, Purpose.LETTING_GO, (outcome, _) -> {
-                if (running.equals(key)) {
+                if (running.equals(key) && outcome.equals(Executor.STRUCK)) {
+                    expire();
+                } else if (running.equals(key)) {
                     ended(left.remove(), outcome);
                     runNext();
                 }
@@ -146,7 +170,7 @@ final class SimulatedIsolator {
             if (isDown) {
                 machine.world().ended(machine, call, outcome);
             } else {
-                machine.processes().kill(resource);
+                killNow(resource);
             }
             if (left.stream().noneMatch(later -> later.resource().equals(call.resource()))) {
                 daemon.offer(new NodeEvent.Isolated(resource, isDown ? "let go" : "killed"));
@@ -175,7 +199,7 @@ final class SimulatedIsolator {
             executor.cancel(late);
             for (var resource : left.stream().map(AgentCall::resource).distinct().map(ResourceId::new)
                     .toList()) {
-                machine.processes().kill(resource);
+                killNow(resource);
                 daemon.offer(new NodeEvent.Killed(resource));
             }
             runNext();

@@ -42,9 +42,11 @@ final class World {
     private final GraceSetup graces;
     private final SimulatedPowerSwitch powerSwitch;
     private final FaultEffectCounts happenings = new FaultEffectCounts();
+    private final long seed;
     private long disturbedUntil;
 
     World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
+        seed = scenario.seed();
         this.seams = seams;
         this.invariants = invariants;
         cib = scenario.cib();
@@ -169,6 +171,10 @@ final class World {
     }
 
     /** The random stream for choices during the run. */
+    long seed() {
+        return seed;
+    }
+
     Dice dice() {
         return dice;
     }

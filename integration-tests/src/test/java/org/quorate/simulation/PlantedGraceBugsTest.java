@@ -103,6 +103,9 @@ class PlantedGraceBugsTest {
                         withGrace(0,
                                 new Trouble.Strike(at(0), millis(50), Trouble.Target.LEADER,
                                         Reaction.RESTART_DAEMON))),
+                new Planted("a closing is overlooked", PlantedInPatience.ClosingIsOverlooked::new,
+                        "HealsInTime|HealthyIsLeftAlone",
+                        withGrace(0, stallsWithARenewalWaiting())),
                 new Planted("nothing is resumed", PlantedInPatience.NothingIsResumed::new, "HealsInTime",
                         withGrace(0, new Trouble.Blackout(at(0), millis(1000)))));
     }
@@ -153,6 +156,13 @@ class PlantedGraceBugsTest {
     private static Story withGrace(long millis, Trouble... troubles) {
         return new Story(FencingSetup.NONE, GraceSetup.DEFAULT.with(GraceSetup.defaultGrace(millis)),
                 List.of(troubles));
+    }
+
+    /** Each ends after the lease that the guardian knows, and before the one that waits for the loop. */
+    private static Trouble[] stallsWithARenewalWaiting() {
+        return Stream.concat(Stream.of(new Trouble.SlowLoop(at(0), millis(6000), OWNER, millis(90))),
+                LongStream.range(1, 8).mapToObj(each -> strike(each * 730, 200, Reaction.STOP_DAEMON)))
+                .toArray(Trouble[]::new);
     }
 
     /** The owner still applies the log. */

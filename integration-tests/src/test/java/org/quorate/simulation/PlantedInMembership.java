@@ -215,11 +215,11 @@ final class PlantedInMembership {
         }
     }
 
-    /** The guardian spares a paused daemon, which resumes and starts an agent after its lease. */
-    static final class DaemonSpared extends Seams {
+    /** A start that was on its way at the guardian's deadline runs all the same, after the lease. */
+    static final class StartedThoughClosed extends Seams {
 
         @Override
-        public boolean guardianSparesTheDaemon() {
+        public boolean startsWhatIsClosed() {
             return true;
         }
     }

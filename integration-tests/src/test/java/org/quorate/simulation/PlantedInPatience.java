@@ -10,7 +10,9 @@ import org.quorate.membership.lease.HeartbeatEffect;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Step;
+import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
+import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
@@ -31,6 +33,15 @@ final class PlantedInPatience {
         public ClusterState shown(Site by, ClusterState state) {
             return changed(state, owner -> obeying(owner,
                     old -> new Terms(old.guard(), Duration.ZERO, old.stopTime(), old.takeoverWait())));
+        }
+    }
+
+    /** The daemon takes a resource for running that the guardian has paused just before a renewal. */
+    static final class ClosingIsOverlooked extends Seams {
+
+        @Override
+        public NodeEvent closed(ResourceId resource) {
+            return new NodeEvent.Woken();
         }
     }
 

@@ -13,7 +13,7 @@ class ScriptLintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
-            "perlcritic --quiet packaging/src/dist/lib/*.pl resource-agents/guardian/Changes.pm",
+            "perlcritic --quiet packaging/src/dist/lib/*.pl resource-agents/guardian/*",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})
     void findsNothing(String command) throws IOException, InterruptedException {

@@ -35,7 +35,7 @@ class GuardianInNamespaceTest {
             assertThat(ended.status()).isZero();
             assertThat(ended.text()).matches("watching \\d+\n");
             assertThat(Files.readString(run.resolve("guardian.log"))).containsSubsequence(
-                    "killed the daemon pid=" + daemon, "gave up resources", "addresses=1");
+                    "killed the daemon pid=" + daemon, "addresses=1", "gave up resources");
             assertThat(runs(daemon)).isFalse();
             assertThat(runs(Files.readString(folder.resolve("service")).strip())).isFalse();
             assertThat(node.run("ip -o addr show dev v0").text()).doesNotContain("10.9.0.5/")

@@ -27,7 +27,12 @@ public record GuardOrders(long base, SortedMap<ResourceId, Hold> holds) {
      * stall after it.
      */
     public boolean isTooLateFor(ResourceId resource, long now) {
+        return now >= deadline(resource);
+    }
+
+    /** When the guardian acts on the resource at the latest; {@link Hold#NEVER} if it leaves it alone. */
+    public long deadline(ResourceId resource) {
         var hold = holds.get(resource);
-        return hold != null && now >= hold.guardianAt(base);
+        return hold == null ? Hold.NEVER : hold.guardianAt(base);
     }
 }

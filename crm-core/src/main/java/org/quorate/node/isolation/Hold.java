@@ -52,9 +52,9 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
     /**
      * The deadlines, relative to the anchor. Each may be negative, or {@link #NEVER}.
      *
-     * @param release the daemon pauses the resource, or begins to stop it
-     * @param kill the daemon kills what has not stopped
-     * @param guardian the guardian kills the daemon, and pauses or kills the resource
+     * @param release the daemon has the resource paused, or begins to stop it
+     * @param kill the daemon has it killed if it has not stopped
+     * @param guardian the guardian has paused or killed it without being asked
      * @param reset the watchdog has reset the machine, if the resource has outlasted the killing
      */
     public record Offsets(long release, long kill, long guardian, long reset) {

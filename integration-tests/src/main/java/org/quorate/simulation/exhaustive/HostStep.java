@@ -151,11 +151,11 @@ final class HostStep extends HostSite {
     private void restart(Agreed from) {
         health = Health.UP;
         life++;
-        machine = machine.instructed(machine.orders(), 0);
         if (!seams.newLifeSparesAgents()) {
             machine = machine.with(List.of());
         }
         enforce(now);
+        machine = machine.opened();
         applied = from;
         renew = null;
         asks.clear();
@@ -186,12 +186,9 @@ final class HostStep extends HostSite {
         var orders = machine.orders();
         for (var hold : orders.holds().values()) {
             if (hold.guardianAt(orders.base()) <= passed) {
-                if (machine.guardedBy() == life) {
-                    health = Health.DOWN;
-                }
                 machine = hold.isToBePaused()
-                        ? machine.paused(instance.owned())
-                        : machine.killed(instance.owned());
+                        ? machine.paused(instance.owned()).closed()
+                        : machine.killed(instance.owned()).closed();
             }
         }
     }
@@ -276,12 +273,12 @@ final class HostStep extends HostSite {
             case NodeEffect.WakeAt(var when) -> nodeWake = when;
             case NodeEffect.Instruct(var orders) -> instruct(orders);
             case NodeEffect.Pause(var resource) -> {
-                machine = machine.paused(instance.owned());
+                machine = machine.paused(instance.owned()).opened();
                 offer(new NodeEvent.Paused(resource, machine.service() == MachineState.Service.PAUSED));
             }
             case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
             case NodeEffect.Kill(var resource) -> {
-                machine = machine.killed(instance.owned());
+                machine = machine.killed(instance.owned()).opened();
                 offer(new NodeEvent.Isolated(resource, "killed"));
             }
             case NodeEffect.Decide _,NodeEffect.Announce _ ->
@@ -296,6 +293,7 @@ final class HostStep extends HostSite {
     }
 
     private void isolate(List<AgentCall> chain) {
+        machine = machine.opened();
         chain.forEach(this::runInstantly);
         chain.stream().map(AgentCall::resource).distinct()
                 .forEach(resource -> offer(new NodeEvent.Isolated(new ResourceId(resource), "stopped")));
@@ -335,10 +333,11 @@ final class HostStep extends HostSite {
         }
     }
 
-    /** A daemon that was paused past its guardian's deadline starts and promotes nothing. */
+    /** Nothing is started or promoted that is closed, or whose deadline has passed. */
     private boolean isTooLate(AgentCall call) {
         return call.action().activates()
-                && machine.orders().isTooLateFor(new ResourceId(call.resource()), now);
+                && (machine.isClosed()
+                        || machine.orders().isTooLateFor(new ResourceId(call.resource()), now));
     }
 
     /** Runs an instant, truthful agent. */
@@ -366,7 +365,12 @@ final class HostStep extends HostSite {
 
     @Override
     public void instruct(GuardOrders orders) {
-        machine = machine.instructed(orders, life);
+        machine = machine.instructed(orders);
+        if (machine.isClosed() && orders.holds().containsKey(NextSteps.DB)) {
+            offer(new NodeEvent.Closed(NextSteps.DB));
+        } else {
+            machine = machine.opened();
+        }
     }
 
     @Override

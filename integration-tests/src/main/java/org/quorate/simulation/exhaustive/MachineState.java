@@ -12,9 +12,9 @@ import org.quorate.state.ActionId;
  *
  * @param agents the running promotions and demotions
  * @param orders the guardian's orders, on the machine's clock
- * @param guardedBy the life that gave them; 0 for an earlier one
+ * @param isClosed whether the guardian has closed the resource, and the daemon has not dealt with that
  */
-record MachineState(Service service, List<Agent> agents, GuardOrders orders, int guardedBy) {
+record MachineState(Service service, List<Agent> agents, GuardOrders orders, boolean isClosed) {
 
     /** The state of the resource. */
     enum Service {
@@ -36,18 +36,18 @@ record MachineState(Service service, List<Agent> agents, GuardOrders orders, int
         }
     }
 
-    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, 0);
+    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, false);
 
     MachineState {
         agents = List.copyOf(agents);
     }
 
     MachineState with(Service next) {
-        return new MachineState(next, agents, orders, guardedBy);
+        return new MachineState(next, agents, orders, isClosed);
     }
 
     MachineState with(List<Agent> others) {
-        return new MachineState(service, others, orders, guardedBy);
+        return new MachineState(service, others, orders, isClosed);
     }
 
     MachineState with(Agent begun) {
@@ -60,8 +60,16 @@ record MachineState(Service service, List<Agent> agents, GuardOrders orders, int
         return with(agents.stream().filter(agent -> !agent.action().equals(ended)).toList());
     }
 
-    MachineState instructed(GuardOrders next, int life) {
-        return new MachineState(service, agents, next, life);
+    MachineState instructed(GuardOrders next) {
+        return new MachineState(service, agents, next, isClosed);
+    }
+
+    MachineState closed() {
+        return new MachineState(service, agents, orders, true);
+    }
+
+    MachineState opened() {
+        return new MachineState(service, agents, orders, false);
     }
 
     /** The state after a pause. What is not simply started cannot be paused, and is killed. */
