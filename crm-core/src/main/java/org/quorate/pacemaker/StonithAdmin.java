@@ -66,7 +66,9 @@ final class StonithAdmin {
     /** The cluster option {@code fencing-action} decides between reboot and off. */
     private ToolStep fence(NodeName target) {
         var tolerance = duration("tolerance", Duration.ZERO);
+        // A fencing that seems to lie in the future may be of any age: a clock has stepped, or is wrong.
         if (fencings(target).stream().anyMatch(done -> done.ending() == Ending.SUCCEEDED
+                && !done.at().isAfter(cluster.now())
                 && done.at().plus(tolerance).isAfter(cluster.now()))) {
             return ToolStep.Says.NOTHING;
         }

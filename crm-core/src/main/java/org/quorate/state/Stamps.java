@@ -65,7 +65,7 @@ public final class Stamps {
         };
     }
 
-    /** The state with other times. It is for decisions only, and no command may be applied to it. */
+    /** The state with other times. It is for decisions only, and must never be stored. */
     public static ClusterState changed(ClusterState state, Restamping restamping) {
         UnaryOperator<Instant> past = at -> restamping.of(Stamp.of(at));
         var cib = state.cib();

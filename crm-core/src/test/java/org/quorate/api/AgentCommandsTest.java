@@ -20,8 +20,10 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ActionId;
 import org.quorate.state.Apply;
 import org.quorate.state.Command;
+import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.Progress;
 
 /** Runs the commands that agents call against a fake daemon on a private socket. */
 class AgentCommandsTest {
@@ -179,6 +181,17 @@ class AgentCommandsTest {
 
         assertThat(shell.sh("stonith_admin --tolerance 5s --tag drbd --fence n2")).isEqualTo(
                 new AgentShell.Ended(3, "", "stonith_admin: fencing is off (fencing-enabled=false)\n"));
+    }
+
+    /** With fencing off, a request that is not tolerated fails with 3. */
+    @ParameterizedTest
+    @CsvSource({"-1, 0", "-10, 3", "60, 3"})
+    void onlyAFencingOfTheRecentPastAnswersAFenceRequest(int minutes, int exit) {
+        shell.out("crm_attribute -n fencing-enabled -v false");
+        shell.control.change(state -> state.withFencings(List.of(new Fencing(FakeControl.N2, "power",
+                Progress.Ending.SUCCEEDED, Instant.now().plusSeconds(60L * minutes)))));
+
+        assertThat(shell.sh("stonith_admin --tolerance 300s --fence n2").exit()).isEqualTo(exit);
     }
 
     @Test
