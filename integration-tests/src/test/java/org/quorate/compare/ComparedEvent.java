@@ -8,9 +8,9 @@ import java.util.List;
  *
  * @param runs how often it is played; odd, so that there is a median
  * @param goal fails the comparison if it is missed
- * @param aims further goals for speed and cost, which are only reported
+ * @param budgets for speed and cost beside Pacemaker; they fail it too, in a run of both products
  */
-record ComparedEvent(String name, int runs, EventGoal goal, List<EventGoal> aims, Script script) {
+record ComparedEvent(String name, int runs, EventGoal goal, List<EventGoal> budgets, Script script) {
 
     /** Causes the event and ends it. The scene then mends the cluster and judges. */
     @FunctionalInterface
@@ -27,7 +27,7 @@ record ComparedEvent(String name, int runs, EventGoal goal, List<EventGoal> aims
         this(name, runs, goal, List.of(), script);
     }
 
-    ComparedEvent aiming(EventGoal... at) {
-        return new ComparedEvent(name, runs, goal, List.of(at), script);
+    ComparedEvent within(EventGoal... limits) {
+        return new ComparedEvent(name, runs, goal, List.of(limits), script);
     }
 }

@@ -34,10 +34,11 @@ record EventGoal(String words, Predicate<EventOutcome> alone,
                         .isPresent());
     }
 
-    /** Quorate's figure of that name is below a share of Pacemaker's. */
-    static EventGoal below(String words, String name, double share) {
+    /** Quorate's figure of that name is at most a share of Pacemaker's. */
+    static EventGoal budget(String words, String name, double share) {
         return new EventGoal(words, _ -> true,
-                (ours, theirs) -> ours.figure(name).value() < share * theirs.figure(name).value());
+                (ours, theirs) -> Double.isFinite(ours.figure(name).value())
+                        && ours.figure(name).value() <= share * theirs.figure(name).value());
     }
 
     boolean isMetBy(EventOutcome ours) {

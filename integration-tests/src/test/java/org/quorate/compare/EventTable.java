@@ -45,11 +45,14 @@ final class EventTable {
                     cells(EventOutcome::words), verdicts());
         }
 
-        /** The aims need both products. */
+        /** The budgets need both products. */
+        Stream<EventGoal> goals() {
+            return Stream.concat(Stream.of(event.goal()),
+                    event.budgets().stream().filter(_ -> outcomes.containsKey(Product.PACEMAKER)));
+        }
+
         private String verdicts() {
-            var aims = event.aims().stream().filter(_ -> outcomes.containsKey(Product.PACEMAKER));
-            return Stream.concat(Stream.of(event.goal()), aims)
-                    .map(goal -> goal.words() + (meets(goal) ? ": met" : ": **missed**"))
+            return goals().map(goal -> goal.words() + (meets(goal) ? ": met" : ": **missed**"))
                     .collect(Collectors.joining("; "));
         }
     }
@@ -80,9 +83,9 @@ final class EventTable {
         return Optional.ofNullable(rows.get(title));
     }
 
-    /** The titles of the events whose goal is missed. */
+    /** The titles of the events that miss their goal or a budget. */
     synchronized List<String> missed() {
-        return rows.values().stream().filter(row -> !row.meets(row.event().goal()))
+        return rows.values().stream().filter(row -> !row.goals().allMatch(row::meets))
                 .map(Row::title).toList();
     }
 

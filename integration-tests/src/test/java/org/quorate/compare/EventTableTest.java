@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.compare.EventOutcome.Fate;
 import org.quorate.compare.Stack.Product;
 
@@ -50,15 +52,45 @@ class EventTableTest {
         assertThat(meets(POWER_LOSS, outcome(810, Fate.KILLED))).isFalse();
     }
 
-    @Test
-    void eachAimGetsItsVerdictAndWhatWasNotMeasuredIsMissed() {
+    @ParameterizedTest
+    @CsvSource({"75, 0.75, met, met", "76, 0.75, **missed**, met", "75, 0.76, met, **missed**"})
+    void anIdleNodeHasTwoBudgets(double mebibytes, double percent, String memory, String processor) {
         var title = "nginx: " + IdleCost.NAME;
-        table.add(title, Product.QUORATE, idle(61, 0.6));
-        table.add(title, Product.PACEMAKER, idle(100, 0.7));
+        table.add(title, Product.QUORATE, idle(mebibytes, percent));
+        table.add(title, Product.PACEMAKER, idle(100, 0.5));
 
-        assertThat(printed.getFirst()).contains("memory 61 MiB", "0.6 of the memory: **missed**",
-                "less processor: met", "a faster status: **missed**");
+        assertThat(printed.getFirst()).endsWith("| untouched: met; 0.75 of the memory: " + memory
+                + "; 1.5 times the processor: " + processor + " |");
+        assertThat(table.missed().contains(title)).isEqualTo(!memory.equals(processor));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"all nodes start cold, " + StartEvents.SERVED + ", 25",
+            "1000 more resources are loaded, " + StartEvents.ALL_RUN + ", 10"})
+    void aStartMayTakeAShareOfPacemakersTime(String event, String figure, int percent) {
+        var title = "nginx: " + event;
+        table.add(title, Product.PACEMAKER, started(9000, figure, 100));
+
+        table.add(title, Product.QUORATE, started(1000, figure, percent));
         assertThat(table.missed()).doesNotContain(title);
+        table.add(title, Product.QUORATE, started(1000, figure, percent + 1));
+        assertThat(table.missed()).contains(title);
+        table.add(title, Product.QUORATE, started(1000, "something else", 1));
+        assertThat(table.missed()).contains(title);
+    }
+
+    @Test
+    void withoutPacemakerNoBudgetCounts() {
+        var title = "nginx: " + IdleCost.NAME;
+
+        table.add(title, Product.QUORATE, idle(1000, 50));
+
+        assertThat(table.missed()).doesNotContain(title);
+    }
+
+    private static EventOutcome started(int silenceMs, String figure, int seconds) {
+        return new EventOutcome(Duration.ofMillis(silenceMs), Fate.SAME, List.of(), List.of(),
+                new LinkedHashMap<>(Map.of(figure, Figure.of(Duration.ofSeconds(seconds)))));
     }
 
     private static EventOutcome idle(double mebibytes, double percent) {

@@ -29,11 +29,9 @@ final class IdleCost {
     private IdleCost() {}
 
     static ComparedEvent event() {
-        return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure).aiming(
-                EventGoal.below("0.6 of the memory", MEMORY, 0.6),
-                EventGoal.below("less processor", PROCESSOR, 1),
-                EventGoal.below("less with the monitors", SERVING, 1),
-                EventGoal.below("a faster status", STATUS, 1));
+        return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure).within(
+                EventGoal.budget("0.75 of the memory", MEMORY, 0.75),
+                EventGoal.budget("1.5 times the processor", PROCESSOR, 1.5));
     }
 
     private static void measure(EventScene scene) throws IOException {

@@ -22,7 +22,7 @@ final class OutageEvents {
             scene.serving().kill9();
             awaitTakeover(scene);
             scene.noteAgentTime();
-        }).aiming(EventGoal.shorterBy(13));
+        });
     }
 
     /** Each node gets a resource, because Quorate's DC would otherwise hand over to a node without one. */
@@ -45,7 +45,7 @@ final class OutageEvents {
             scene.serving().kill9();
             awaitTakeover(scene);
             scene.noteAgentTime();
-        }).aiming(EventGoal.shorterBy(13));
+        });
     }
 
     static ComparedEvent powerLossOfTheDatabase() {

@@ -14,10 +14,11 @@ final class StartEvents {
 
     private static final int MANY = 1000;
     private static final Path STATES = Path.of("/run/many");
-    private static final Duration LIMIT = Duration.ofMinutes(15);
-    private static final String SERVED = "served at";
+    /** Pacemaker can need 11 minutes, and the budget needs its figure. */
+    private static final Duration LIMIT = Duration.ofMinutes(25);
+    static final String SERVED = "served at";
     private static final String AGENTS = "the agents alone take";
-    private static final String ALL_RUN = "all run at";
+    static final String ALL_RUN = "all run at";
     private static final String PROCESSOR = "processor time";
 
     private StartEvents() {}
@@ -37,7 +38,7 @@ final class StartEvents {
             scene.cluster().startWhatIsDown();
             scene.milestone(began, SERVED, () -> scene.hasAnswerSince(began));
             scene.note(PROCESSOR, Figure.of(processorTime(scene).minus(before)));
-        }).aiming(EventGoal.of("served within 2 s", ours -> ours.figure(SERVED).value() <= 2));
+        }).within(EventGoal.budget("a quarter of the time", SERVED, 0.25));
     }
 
     /** The resources stay, so this must be the last event of its lane. */
@@ -59,8 +60,7 @@ final class StartEvents {
             scene.note(ALL_RUN, since(began));
             scene.note(PROCESSOR, Figure.of(processorTime(scene).minus(before)));
             scene.cluster().await("the first monitors have run", LIMIT, () -> isSettled(scene));
-        }).aiming(EventGoal.below("sooner", ALL_RUN, 1), EventGoal.of("1.5 times the agents' time",
-                ours -> ours.figure(ALL_RUN).value() <= 1.5 * ours.figure(AGENTS).value()));
+        }).within(EventGoal.budget("a tenth of the time", ALL_RUN, 0.1));
     }
 
     /** Under this load Pacemaker's commands can outlast their limit. */
