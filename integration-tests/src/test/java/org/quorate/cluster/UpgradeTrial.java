@@ -16,8 +16,8 @@ import org.quorate.crmsh.lab.Poller;
 
 /**
  * {@code ./verify --upgrade}: upgrades a cluster node by node as docs/upgrade.md describes, and uses it with
- * mixed versions. It takes one node back, if that version can read the log, and then turns graces on. It is
- * not part of the normal build, because it needs a build of the earlier version.
+ * mixed versions. It takes one node back, if that version can read the log, and then turns graces on if
+ * they are off. It is not part of the normal build, because it needs a build of the earlier version.
  */
 class UpgradeTrial {
 
@@ -39,6 +39,7 @@ class UpgradeTrial {
         try (var test = ClusterUnderTest.ofThree(home)) {
             var poller = test.lab().poll("10.77.0.100", 80);
             test.loadWebVip(poller);
+            boolean hadGraces = status(test).flag("graces", false);
             install(ClusterUnderTest.HOME);
             var server = test.active("web");
             var pid = test.webServerPid(server);
@@ -57,9 +58,9 @@ class UpgradeTrial {
                 install(ClusterUnderTest.HOME);
                 restart(test, server);
             }
-            assertThat(status(test).flag("graces", true)).isFalse();
-            assertThat(test.cluster().crm(server, "cluster", "health").toString()).contains("turn-on-graces");
-            test.crm(server, "cluster", "turn-on-graces");
+            if (!hadGraces) {
+                turnOnGraces(test, server);
+            }
             assertThat(status(test).flag("graces", false)).isTrue();
             restart(test, server);
 
@@ -68,6 +69,12 @@ class UpgradeTrial {
             assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
             movesAndFailsOver(test, server);
         }
+    }
+
+    private static void turnOnGraces(ClusterUnderTest test, LabNode node) throws IOException {
+        assertThat(status(test).flag("graces", true)).isFalse();
+        assertThat(test.cluster().crm(node, "cluster", "health").toString()).contains("turn-on-graces");
+        test.crm(node, "cluster", "turn-on-graces");
     }
 
     /**
