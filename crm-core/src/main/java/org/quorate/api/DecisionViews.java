@@ -45,6 +45,8 @@ public final class DecisionViews {
             Optional.ofNullable(placements.get(parts.getFirst())).ifPresent(
                     placement -> resources.put(id, judgement(placement, reasons(blocked, parts))));
         }
+        blocked.keySet().stream().filter(id -> !ids.contains(id)).forEach(removed -> resources.put(removed,
+                new Judgement(List.of(), List.of(), new TreeMap<>(), reasons(blocked, List.of(removed)))));
         var known = new TreeSet<>(state.progress().endings().keySet());
         state.progress().transition().actions().forEach(action -> known.add(action.id()));
         var toCome = decision.isNeeded(state)

@@ -26,8 +26,8 @@ import org.quorate.status.ResourceLine.Asked;
 import org.quorate.status.Troubles;
 
 /**
- * Builds the resource section of the status: clones, groups, primitives, and removed resources that still
- * run.
+ * Builds the resource section of the status: clones, groups, primitives, and removed resources that may
+ * still run.
  */
 final class ResourceStatusLines {
 
@@ -66,7 +66,7 @@ final class ResourceStatusLines {
         }
         for (var id : snapshot.state().resources().keySet()) {
             if (configuration.resource(id).isEmpty() && configuration.primitive(id).isEmpty()
-                    && !snapshot.running(id).isEmpty()) {
+                    && (!snapshot.running(id).isEmpty() || snapshot.decision().resources().containsKey(id))) {
                 lines.add(line(id, new ResourceLine.Orphan()));
             }
         }

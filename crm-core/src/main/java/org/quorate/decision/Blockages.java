@@ -17,10 +17,12 @@ import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.decision.plan.Bindings;
 import org.quorate.decision.plan.Planner.Denied;
 import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.situation.History;
 import org.quorate.decision.situation.RefusedProbes;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reason;
 import org.quorate.state.Request;
 import org.quorate.state.Work;
@@ -69,14 +71,39 @@ final class Blockages {
             }
         }
         for (var history : situation.removed()) {
-            history.on().forEach((node, observed) -> {
-                if (observed.activity() instanceof Activity.StopFailed) {
-                    result.add(new Blocked(history.resource(), List.of(Reason.of(Reason.Kind.BLOCKED, "node",
-                            node.value(), "operation", "stop_0", "resource", history.resource().value()))));
-                }
-            });
+            var reasons = ofRemoved(history);
+            if (!reasons.isEmpty()) {
+                result.add(new Blocked(history.resource(), reasons));
+            }
         }
         return result;
+    }
+
+    /** The failed stops of a removed resource, and the nodes that may run it although none is known to. */
+    private List<Reason> ofRemoved(History history) {
+        var id = history.resource().value();
+        var reasons = new LinkedHashSet<Reason>();
+        history.on().forEach((node, observed) -> {
+            if (observed.activity() instanceof Activity.StopFailed) {
+                reasons.add(Reason.of(Reason.Kind.BLOCKED, "node", node.value(), "operation", "stop_0",
+                        "resource", id));
+            }
+        });
+        if (planned.situation().options().removed().stopResources()) {
+            history.status().owners().stream().filter(owner -> isUnaccounted(history, owner))
+                    .forEach(owner -> reasons.add(Reason.of(Reason.Kind.POSSIBLE_OWNER, "node",
+                            owner.node().value(), "resource", id, "why", Remedies.UNTIL_PROBED)));
+        }
+        return List.copyOf(reasons);
+    }
+
+    /** A node that is away has ended what its guardian or watchdog covers. */
+    private boolean isUnaccounted(History history, PossibleOwner owner) {
+        var situation = planned.situation();
+        return history.on(owner.node()).map(observed -> !observed.known().activity().mayRun())
+                .orElseGet(() -> situation.state().definition(history.resource())
+                        .filter(was -> !owner.endsByItself(was, situation.attributes().options(was)))
+                        .isPresent());
     }
 
     private List<Reason> obstacles(ResourceView resource, Choice choice) {

@@ -8,6 +8,9 @@ import org.quorate.state.Reason;
 /** Suggests a remedy for a reason: a command to run, or an event to wait for. */
 final class Remedies {
 
+    /** Why a removed resource keeps a possible owner. */
+    static final String UNTIL_PROBED = "it is stopped once that node is online and not in maintenance";
+
     private Remedies() {}
 
     static Optional<String> of(Reason reason, ResourceId resource) {
@@ -84,6 +87,9 @@ final class Remedies {
     }
 
     private static String possibleOwner(String why, String node) {
+        if (why.equals(UNTIL_PROBED)) {
+            return "wait for that; or, when " + node + " is certainly off, crm node confirm-dead " + node;
+        }
         if (why.contains("left alone")) {
             return "end the maintenance; or, when " + node + " is certainly off, crm node confirm-dead "
                     + node;

@@ -73,9 +73,7 @@ public record StatusResources(StatusPage page, Paint paint) {
                 : running.isEmpty()
                         ? Tone.QUIET
                         : (running.size() > 1 && !isCloned) || !isKnown ? Tone.WARNING : Tone.GOOD;
-        var where = running.isEmpty()
-                ? primitive.isStopWanted() ? "stopped, as wanted" : "stopped"
-                : places(running);
+        var where = running.isEmpty() ? nowhere(primitive) : places(running);
         var extras = new ArrayList<String>();
         if (primitive.isUnmanaged()) {
             extras.add("unmanaged");
@@ -99,6 +97,14 @@ public record StatusResources(StatusPage page, Paint paint) {
                         left > 16 ? "  " + page.cut(primitive.agent().orElse(""), left - 2) : ""));
         primitive.troubles().blocked()
                 .forEach(why -> page.wrapped(" ".repeat(indent + 2) + page.mark('!') + " ", why, Tone.BAD));
+    }
+
+    /** A removed resource is listed only while it may run. */
+    private static String nowhere(ResourceLine primitive) {
+        if (primitive.shape() instanceof ResourceLine.Orphan) {
+            return "may still run";
+        }
+        return primitive.isStopWanted() ? "stopped, as wanted" : "stopped";
     }
 
     /** Formats where a resource runs, such as {@code Promoted on n1; Unpromoted on n2, n3}. */

@@ -101,6 +101,11 @@ public record CloneFacts(int number, Limits instances, Limits promoted, Set<Trai
         return Collections.unmodifiableSortedMap(meta);
     }
 
+    /** Whether a removed primitive was a clone instance. It then keeps {@link #meta} as its own. */
+    public static boolean areIn(Resource.Primitive removed) {
+        return NvSet.unconditional(removed.meta(), "clone_max").isPresent();
+    }
+
     private static void put(SortedMap<String, String> meta, String word, Limits limits) {
         meta.put(word + "_max", Integer.toString(limits.inCluster()));
         meta.put(word + "_node_max", Integer.toString(limits.onNode()));

@@ -35,8 +35,11 @@ final class Reports {
             return;
         }
         var digest = step.state.actions().digests().getOrDefault(ended.action(), "");
+        var outcome = isWrittenOff(step, action.get().work(), ended.outcome().code())
+                ? new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "cleaned up, and not found running", "")
+                : ended.outcome();
         var record = withReloadable(step, action.get(), ended,
-                record(step, ended.action(), ended.outcome(), ended.took(), digest));
+                record(step, ended.action(), outcome, ended.took(), digest));
         if (!step.holdsLease() && hasFoundSomething(action.get().work(), record)) {
             step.state = step.state.withActions(step.state.actions().forget(ended.action()));
             return;
@@ -48,6 +51,21 @@ final class Reports {
         var well = isSuccess(action.get().work(), record);
         step.state = step.state.withActions(step.state.actions().end(ended.action(), well));
         report(step, action.get(), record);
+    }
+
+    /**
+     * Whether the operator has cleaned up a removed resource here, and its probe does not find it running.
+     * The operator's word then counts. Otherwise one whose agent always fails would stay for ever.
+     */
+    private static boolean isWrittenOff(NodeStep step, Work work, ExitCode code) {
+        if (!(work instanceof Run run) || !run.isProbe() || code.isHealthy()
+                || code == ExitCode.FAILED_PROMOTED
+                || step.cluster().configuration().primitive(run.resource()).isPresent()) {
+            return false;
+        }
+        // Only a cleanup leaves an entry that knows nothing. A node that has just joined has none.
+        var known = step.cluster().resource(run.resource()).nodes().get(step.self());
+        return known != null && known.activity() instanceof Activity.Unknown;
     }
 
     /**

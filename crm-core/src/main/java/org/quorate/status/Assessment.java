@@ -72,7 +72,9 @@ public record Assessment(Level level, List<String> problems) {
     private static void assess(ClusterStatus status, ResourceLine resource, List<String> critical,
             List<String> degraded) {
         var id = resource.id();
-        if (!resource.isSound()) {
+        if (resource.shape() instanceof ResourceLine.Orphan && resource.running().isEmpty()) {
+            degraded.add(id + " is deleted, but may still run");
+        } else if (!resource.isSound()) {
             boolean serves = resource.running().stream()
                     .anyMatch(place -> place.health() == ResourceLine.Health.SOUND);
             boolean isMinor = serves || resource.agent().orElse("").startsWith("stonith:")

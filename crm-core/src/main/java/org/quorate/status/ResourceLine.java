@@ -25,7 +25,7 @@ public record ResourceLine(String id, Shape shape, String container, List<Place>
 
     public record Clone(String member, boolean isPromotable) implements Shape {}
 
-    /** A primitive that still runs, and is no longer configured. */
+    /** A primitive that may still run, and is no longer configured. */
     public record Orphan() implements Shape {}
 
     /** Where a primitive runs, or may run after a failure. */

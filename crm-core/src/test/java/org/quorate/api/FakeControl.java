@@ -97,7 +97,7 @@ public final class FakeControl implements ClusterControl {
         agrees = false;
     }
 
-    synchronized void decide(DecisionView made) {
+    public synchronized void decide(DecisionView made) {
         decision = made;
         touch();
     }
@@ -121,7 +121,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     /** Brings the cluster into any state. */
-    synchronized void change(UnaryOperator<ClusterState> how) {
+    public synchronized void change(UnaryOperator<ClusterState> how) {
         state = how.apply(state);
         touch();
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.decision.situation.Observed;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.ResourceId;
@@ -18,8 +19,10 @@ import org.quorate.state.Claims;
 import org.quorate.state.Reason;
 import org.quorate.state.Work;
 
-/** Creates the actions that policy's plan lacks: fencing, and the stops of removed resources. */
+/** Creates the actions that policy's plan lacks: fencing, and those of removed resources. */
 public final class Recovery {
+
+    private static final String DEMOTE = Operation.key(Work.Task.DEMOTE.word(), Duration.ZERO);
 
     private Recovery() {}
 
@@ -43,7 +46,10 @@ public final class Recovery {
         return drafts;
     }
 
-    /** Stops removed resources on all managed nodes. */
+    /**
+     * Takes removed resources down on all managed nodes. A promoted one is demoted first. One that a node may
+     * own, but is not known to run, is probed. The actions of one resource and node are listed in order.
+     */
     public static List<Draft> removals(Situation situation) {
         var drafts = new ArrayList<Draft>();
         if (situation.options().membership().maintenance()
@@ -51,15 +57,36 @@ public final class Recovery {
             return drafts;
         }
         for (var history : situation.removed()) {
-            for (var node : history.activeNodes()) {
-                if (isManaged(situation, node) && !isStopping(history, node)) {
-                    stop(situation, history.resource(), node,
-                            Reason.of(Reason.Kind.REMOVED, "resource", history.resource().value()))
-                            .ifPresent(drafts::add);
+            var why = Reason.of(Reason.Kind.REMOVED, "resource", history.resource().value());
+            history.on().forEach((node, observed) -> {
+                if (isManaged(situation, node)) {
+                    removal(history, node, observed).forEach(
+                            task -> run(situation, history.resource(), node, task, why)
+                                    .ifPresent(drafts::add));
                 }
-            }
+            });
         }
         return drafts;
+    }
+
+    private static List<Work.Task> removal(History history, NodeName node, Observed observed) {
+        if (observed.inFlight().stream().anyMatch(Recovery::isStop)) {
+            return List.of();
+        }
+        return switch (observed.activity()) {
+            case Activity.Active(var role) -> down(role);
+            case Activity.Failing(var role, var key) ->
+                key.equals(DEMOTE) ? List.of(Work.Task.STOP) : down(role);
+            case Activity.StopFailed _ -> List.of();
+            case Activity.Unknown _,Activity.Inactive _ -> observed.inFlight().isEmpty()
+                    && history.status().owners().stream().anyMatch(owner -> owner.node().equals(node))
+                            ? List.of(Work.Task.MONITOR)
+                            : List.of();
+        };
+    }
+
+    private static List<Work.Task> down(Role role) {
+        return role == Role.PROMOTED ? List.of(Work.Task.DEMOTE, Work.Task.STOP) : List.of(Work.Task.STOP);
     }
 
     /**
@@ -83,7 +110,7 @@ public final class Recovery {
                     .filter(owner -> drafts.stream().noneMatch(draft -> draft.work() instanceof Work.Run run
                             && run.resource().equals(resource.id()) && run.node().equals(owner.node())
                             && (run.task() == Work.Task.STOP || !hasFailedToLeave(situation, history))))
-                    .flatMap(owner -> stop(situation, resource.id(), owner.node(),
+                    .flatMap(owner -> run(situation, resource.id(), owner.node(), Work.Task.STOP,
                             Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value())).stream())
                     .forEach(left::add);
         }
@@ -103,24 +130,21 @@ public final class Recovery {
         return situation.node(node).filter(view -> view.availability().isManaged()).isPresent();
     }
 
-    /** Whether a stop is in flight on the node, or has failed there. */
-    private static boolean isStopping(History history, NodeName node) {
-        return history.on(node).filter(observed -> observed.activity() instanceof Activity.StopFailed
-                || observed.inFlight().stream().anyMatch(Recovery::isStop)).isPresent();
-    }
-
     private static boolean isStop(org.quorate.state.Action action) {
         return action.work() instanceof Work.Run run && run.task() == Work.Task.STOP;
     }
 
-    private static Optional<Draft> stop(Situation situation, ResourceId resource, NodeName node, Reason why) {
-        var key = Operation.key(Work.Task.STOP.word(), Duration.ZERO);
+    /** A stop, a demote or a probe. */
+    private static Optional<Draft> run(Situation situation, ResourceId resource, NodeName node,
+            Work.Task task,
+            Reason why) {
+        var key = Operation.key(task.word(), Duration.ZERO);
         var timeout = situation.state().definition(resource)
                 .map(primitive -> situation.attributes().timeout(primitive, key))
                 .orElse(Operation.DEFAULT_TIMEOUT);
         return situation.node(node)
-                .map(view -> new Work.Run(node, view.incarnation(), resource, Work.Task.STOP, Duration.ZERO,
-                        Role.STOPPED, timeout))
+                .map(view -> new Work.Run(node, view.incarnation(), resource, task, Duration.ZERO,
+                        task == Work.Task.DEMOTE ? Role.UNPROMOTED : Role.STOPPED, timeout))
                 .map(work -> Draft.fresh(work, why));
     }
 }

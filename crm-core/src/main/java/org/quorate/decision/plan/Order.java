@@ -1,6 +1,7 @@
 package org.quorate.decision.plan;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +12,7 @@ import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.ordering.Edge.Strength;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.CloneFacts;
 import org.quorate.state.ActionId;
 import org.quorate.state.Claims;
 import org.quorate.state.OtherOwner;
@@ -185,17 +187,23 @@ final class Order {
         }
     }
 
-    /** Resources that were removed together stop one after the other, the last defined first. */
+    /**
+     * Resources that were removed together go down one after the other, the last defined first. Their
+     * constraints are gone. Clone instances come last, because the others usually need them: a file system is
+     * unmounted before its disk is demoted.
+     */
     private void addRemovals() {
-        var removed = situation.state().cib().removed().reversed();
+        var removed = situation.state().cib().removed().reversed().stream()
+                .sorted(Comparator.comparing(CloneFacts::areIn)).toList();
         var last = new HashMap<NodeName, Draft>();
         for (var primitive : removed) {
             for (var draft : all) {
-                if (!draft.isCarried() && draft.work() instanceof Run run && run.task() == Task.STOP
+                if (!draft.isCarried() && draft.work() instanceof Run run && run.bringsDown()
                         && run.resource().equals(primitive.id())) {
                     var before = last.put(run.node(), draft);
                     if (before != null) {
-                        add(before, draft, Strength.CONSTRAINT);
+                        add(before, draft,
+                                isOfSameResource(before.work(), run) ? Strength.SAFETY : Strength.CONSTRAINT);
                     }
                 }
             }

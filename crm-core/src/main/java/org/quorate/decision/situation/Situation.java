@@ -24,7 +24,7 @@ import org.quorate.state.Reason;
  *
  * @param nodes by name, without arbiters
  * @param resources the configured primitives, in order of definition
- * @param removed resources that run somewhere and are no longer configured
+ * @param removed resources that may run somewhere and are no longer configured
  * @param inFlight the actions that may be running now, by id
  */
 public record Situation(ClusterState state, Instant now, ClusterOptions options,

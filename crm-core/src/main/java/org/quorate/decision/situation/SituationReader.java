@@ -59,7 +59,8 @@ final class SituationReader {
             resources.put(primitive.id(), view(primitive, observation));
         }
         var removed = state.resources().keySet().stream().filter(id -> !resources.containsKey(id))
-                .map(id -> observation.of(id, NOTHING_EXPIRES)).filter(h -> !h.activeNodes().isEmpty())
+                .map(id -> observation.of(id, NOTHING_EXPIRES))
+                .filter(h -> !h.activeNodes().isEmpty() || !h.status().owners().isEmpty())
                 .toList();
         return OutdatedFailures.forgotten(new Situation(state, now, options, attributes, nodes(resources),
                 resources, removed, inFlight));

@@ -90,7 +90,9 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
         return switch (Claim.of(cluster.configuration(), id)) {
             case NOTHING -> Holding.INSTANCE;
             case PROMOTE -> mayBePromoted(id) ? Holding.PROMOTION : Holding.INSTANCE;
-            case START -> isPromotedInstance(id) ? Holding.PROMOTED_INSTANCE : Holding.START;
+            case START -> isPromotedInstance(id) || isRemovedWhilePromoted(id)
+                    ? Holding.PROMOTED_INSTANCE
+                    : Holding.START;
         };
     }
 
@@ -106,6 +108,11 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
     private boolean isPromotedInstance(ResourceId id) {
         return id.isInstance() && cluster.resource(id).owners().stream()
                 .anyMatch(owner -> owner.node().equals(node) && owner.promotion().isPresent());
+    }
+
+    private boolean isRemovedWhilePromoted(ResourceId id) {
+        return cluster.configuration().primitive(id).isEmpty()
+                && roleOf(cluster.resource(id).on(node).activity()) == Role.PROMOTED;
     }
 
     /** The highest role that a resource in this state may have. */
