@@ -1,6 +1,7 @@
 package org.quorate.executor;
 
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.FenceAction;
@@ -92,7 +93,7 @@ final class FenceAttempts {
             }
             LOG.warn("fence agent failed device={} action={} target={} attempt={} outcome={}",
                     call.device().id(), call.action().word(), call.target(), attempt + 1,
-                    words(outcome, call.device()));
+                    words(outcome));
         }
         return run.isCancelled() ? CANCELLED : outcome;
     }
@@ -105,31 +106,29 @@ final class FenceAttempts {
                 : "";
     }
 
-    /** Formats the outcome for the log: one line, with the device's secrets masked. */
-    static String words(FenceOutcome outcome, FenceDevice device) {
-        return Printable.line(Secrets.masked(outcome.toString(), device.parameters()));
+    /** Formats the outcome for the log: one line. */
+    static String words(FenceOutcome outcome) {
+        return Printable.line(outcome.toString());
     }
 
+    /** Masks the device's passwords, except in its list of hosts: that is only read, and must stay whole. */
     private static FenceOutcome outcome(FenceCall call, Ended ended, Duration limit) {
+        UnaryOperator<String> mask = text -> Secrets.masked(text, call.device().parameters());
         return switch (ended) {
             case Ended.Ran(End.Exited(int status), var out, var error) -> {
                 if (status == 0) {
-                    yield new FenceOutcome.Done(out);
+                    yield new FenceOutcome.Done(call.action() == FenceAction.LIST ? out : mask.apply(out));
                 }
                 yield call.action() == FenceAction.STATUS && status == STATUS_OFF
                         ? new FenceOutcome.IsOff()
-                        : new FenceOutcome.Failed("exit status " + status + ": " + lastLine(error),
-                                error + out);
+                        : new FenceOutcome.Failed(
+                                "exit status " + status + ": " + AgentOutput.lastLine(mask.apply(error)),
+                                mask.apply(error + out));
             }
             case Ended.Ran(End.OutOfTime _, var out, var error) ->
-                new FenceOutcome.TimedOut(limit, error + out);
+                new FenceOutcome.TimedOut(limit, mask.apply(error + out));
             case Ended.Ran(End.Cancelled _, _, _) -> CANCELLED;
             case Ended.NotStarted(var why) -> new FenceOutcome.Failed(why, "");
         };
-    }
-
-    private static String lastLine(String text) {
-        var stripped = text.strip();
-        return stripped.substring(stripped.lastIndexOf('\n') + 1);
     }
 }

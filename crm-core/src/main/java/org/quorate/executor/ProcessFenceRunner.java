@@ -55,7 +55,7 @@ final class ProcessFenceRunner implements FenceRunner {
                 LOG.info("fenced target={} with={}", order.target(), with);
             } else {
                 LOG.warn("not fenced target={} with={} outcome={}", order.target(), with,
-                        FenceAttempts.words(outcome, order.devices().getLast()));
+                        FenceAttempts.words(outcome));
             }
             finish(ticket, outcome);
         });
@@ -162,7 +162,7 @@ final class ProcessFenceRunner implements FenceRunner {
                 var on = attempts.run(order.call(part.device(), FenceAction.ON), part.metadata(), run);
                 if (!(on instanceof FenceOutcome.Done)) {
                     LOG.warn("target is off, but did not come on again device={} target={} outcome={}",
-                            part.device().id(), order.target(), FenceAttempts.words(on, part.device()));
+                            part.device().id(), order.target(), FenceAttempts.words(on));
                 }
             }
         }

@@ -2,6 +2,7 @@ package org.quorate.executor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.quorate.agent.AgentAction;
@@ -10,8 +11,8 @@ import org.quorate.executor.AgentProcess.Spawn;
 import org.quorate.model.Secrets;
 
 /**
- * Decrypts sealed parameters just before an agent runs, and masks them in its output. No other part of the
- * daemon holds them in clear.
+ * Decrypts sealed parameters just before an agent runs. No other part of the daemon holds them in clear. They
+ * are masked in its output, and so are the plain passwords in its environment and arguments.
  */
 final class Unsealing {
 
@@ -31,8 +32,20 @@ final class Unsealing {
             secrets = List.copyOf(secrets);
         }
 
+        /** Plain passwords on stdin are left to {@link FenceAttempts}, which reads some output as data. */
         String masked(String text) {
-            return Secrets.without(text, secrets);
+            if (text.isEmpty()) {
+                return text;
+            }
+            var all = new ArrayList<>(secrets);
+            all.addAll(Secrets.among(spawn.environment()));
+            for (var argument : spawn.command()) {
+                var option = argument.split("=", 2);
+                all.addAll(argument.startsWith("--") && option.length == 2
+                        ? Secrets.among(Map.of(option[0], option[1]))
+                        : Secrets.within(argument));
+            }
+            return Secrets.withoutAny(text, all);
         }
     }
 

@@ -1,11 +1,14 @@
 package org.quorate.model;
 
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes and masks secrets by their names: {@code passw*} as in crmsh, and similar names. */
 public final class Secrets {
@@ -33,6 +36,7 @@ public final class Secrets {
     /** Matches {@code <nvpair id="i" name="password" value="x"/>}. */
     private static final Pattern XML = Pattern
             .compile("(<nvpair\\b(?>[^<>]*?\\bname=\")([^\"<]*+)\"(?>[^<>]*?\\bvalue=\"))([^\"]*+)");
+    private static final Pattern IN_URL = Pattern.compile("://[^\\s/:@]*+:([^\\s/@]++)@");
     private static final Pattern SEALED_VALUE = Pattern.compile("^([\"']?" + SEALED + ")[\\w*-]*");
 
     /** Parameters that the cluster reads to find or kill the processes and addresses of a resource. */
@@ -58,13 +62,35 @@ public final class Secrets {
         return lower.contains("passw") || lower.contains("secret") || lower.contains("token");
     }
 
-    /** Masks every occurrence in the text of the values that have secret names. */
+    /** Masks every occurrence in the text of the secrets {@link #among} these values. */
     public static String masked(String text, Map<String, String> values) {
-        return without(text, values.entrySet().stream().filter(value -> isSecret(value.getKey()))
-                .map(Map.Entry::getValue).toList());
+        return withoutAny(text, among(values));
     }
 
-    /** Masks every occurrence of these values. */
+    /** The values that have secret names, and the secrets {@link #within} the others. */
+    public static List<String> among(Map<String, String> values) {
+        return values.entrySet().stream().flatMap(value -> isSecret(value.getKey())
+                ? Stream.of(value.getValue(), value.getValue().strip())
+                : within(value.getValue()).stream()).toList();
+    }
+
+    /** The secrets in a command or a URL: {@code --password=x}, and {@code scheme://user:x@host}. */
+    public static List<String> within(String text) {
+        var named = PAIR.matcher(text).results().filter(pair -> isSecret(pair.group(1)))
+                .map(pair -> pair.group(2))
+                .flatMap(value -> value.startsWith("\"") || value.startsWith("'")
+                        ? Stream.of(value.substring(1, value.length() - 1))
+                        : Stream.of(value, value.split("[;&|)]", 2)[0]));
+        return Stream.concat(named, IN_URL.matcher(text).results().map(url -> url.group(1))).toList();
+    }
+
+    /** Masks the longest values first, so that no rest is left of one that contains another. */
+    public static String withoutAny(String text, Collection<String> values) {
+        return without(text,
+                values.stream().sorted(Comparator.comparingInt(String::length).reversed()).toList());
+    }
+
+    /** Masks every occurrence of these values, in their order. */
     public static String without(String text, Collection<String> values) {
         var masked = text;
         for (var value : values) {
