@@ -10,6 +10,7 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.membership.NodeName;
+import org.quorate.node.ShutdownBlockers;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -42,6 +43,7 @@ public interface ClusterControl extends ClusterView {
         guardianTiming().ifPresent(guardian -> notes
                 .addAll(GuardianAdvice.of(guardian, punctuality.heartbeats().urgency(), timings)));
         history().trouble().ifPresent(why -> notes.add("this node records no history: " + why));
+        notes.addAll(ShutdownBlockers.notes(state()));
         return notes;
     }
 

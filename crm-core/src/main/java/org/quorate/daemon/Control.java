@@ -39,6 +39,7 @@ import org.quorate.model.Printable;
 import org.quorate.model.Release;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
+import org.quorate.node.ShutdownBlockers;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;

@@ -20,6 +20,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Release;
 import org.quorate.model.Suggestion;
 import org.quorate.node.Leaving;
+import org.quorate.node.ShutdownBlockers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ public final class Quorated {
 
     /** How long after shutdown-escalation a daemon that was told to end (SIGTERM) exits in any case. */
     private static final Duration LEAVE_MARGIN = Duration.ofMinutes(5);
+    /** How often a daemon that was told to stop logs what it waits for. */
+    private static final Duration REPORT_EVERY = Duration.ofSeconds(10);
 
     private static final String HELP = """
             quorated - the cluster resource manager daemon
@@ -206,7 +209,12 @@ public final class Quorated {
         daemon.leave();
         var limit = Leaving.limit(daemon.control().state().configuration()).plus(LEAVE_MARGIN);
         try {
-            Thread.sleep(limit);
+            var control = daemon.control();
+            for (var left = limit; left.isPositive(); left = left.minus(REPORT_EVERY)) {
+                Thread.sleep(REPORT_EVERY);
+                log().info("still leaving: {}",
+                        String.join("; ", ShutdownBlockers.of(control.state(), control.view().node())));
+            }
             log().warn("did not leave the cluster within {} s", limit.toSeconds());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

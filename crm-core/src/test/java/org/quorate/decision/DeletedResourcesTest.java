@@ -132,4 +132,17 @@ class DeletedResourcesTest {
         assertThat(onFirstNode(DeletedResourcesTest::asPromoted)).containsExactly("monitor disk",
                 "demote disk", "stop disk");
     }
+
+    @Test
+    void aLeavingNodeSaysWhatItWaitsFor() {
+        promoted();
+        live.story.delete("disks", "disk");
+        onFirstNode(_ -> 1);
+
+        live.apply(new Command.NodeLeaving(n("n1"), Story.i(1), NOON));
+
+        assertThat(status().remarks().notes()).singleElement().asString()
+                .startsWith("n1 is leaving and waits: disk could not be stopped")
+                .contains("crm resource refresh disk", "fs still runs");
+    }
 }
