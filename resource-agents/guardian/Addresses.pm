@@ -1,10 +1,10 @@
-# Lists and removes this node's addresses through rtnetlink(7), because starting a command may take too long.
+# Lists, removes and restores this node's addresses through rtnetlink(7), because starting a command may take too long.
 package Addresses;
 use strict;
 use warnings;
 use Socket qw(AF_INET AF_INET6 MSG_DONTWAIT SOCK_RAW inet_pton);
 # Constants from netlink(7), rtnetlink(7) and netdevice(7).
-use constant { NETLINK => 16, REQUEST => 1, ACKNOWLEDGE => 4, DUMP => 0x300 };
+use constant { NETLINK => 16, REQUEST => 1, ACKNOWLEDGE => 4, DUMP => 0x300, CREATE_EXCLUSIVELY => 0x600 };
 use constant { NEW_ADDRESS => 20, REMOVE_ADDRESS => 21, GET_ADDRESSES => 22 };
 use constant { ADDRESS => 1, LOCAL => 2, PERMANENT => 0x80, NAME_OF_INTERFACE => 0x8910 };
 
@@ -59,9 +59,19 @@ sub remove {
     if (open(my $file, '>', "/proc/sys/net/ipv4/conf/$address->{interface}/promote_secondaries")) {
         syswrite($file, '1');
     }
+    return change(REMOVE_ADDRESS, 0, $address->{told});
+}
+
+# Puts an IPv4 address back as the kernel described it, with its label and scope. Others are left to their agent.
+sub restore {
+    my ($told) = @_;
+    return unpack('C', $told) == AF_INET && change(NEW_ADDRESS, CREATE_EXCLUSIVELY, $told);
+}
+
+sub change {
+    my ($type, $flags, $told) = @_;
     socket(my $kernel, NETLINK, SOCK_RAW, 0) or return 0;
-    my $told = $address->{told};
-    send($kernel, pack('L S S L L', 16 + length $told, REMOVE_ADDRESS, REQUEST | ACKNOWLEDGE, 1, 0) . $told, 0);
+    send($kernel, pack('L S S L L', 16 + length $told, $type, REQUEST | ACKNOWLEDGE | $flags, 1, 0) . $told, 0);
     recv($kernel, my $answer, 65536, MSG_DONTWAIT);
     return length $answer >= 20 && unpack('x16 l', $answer) == 0;
 }

@@ -25,7 +25,7 @@ my ($run, $remove_addresses);
 # The cases of kills that have not ended, by resource. Each has the lanes that it waits for.
 my %dying;
 # A lane runs one child at a time, for all the cases that have gathered meanwhile. Only the sweep is no part of
-# the deadline's work, and has an ordinary priority.
+# the deadline's work, and has no real-time priority.
 my %lanes = (
     starts  => { work => \&end_starts },
     outside => { work => \&end_outsiders },
@@ -150,7 +150,7 @@ sub end_outsiders {
 # Looks for what nobody expected outside the groups. It kills that, or moves it into its frozen group.
 sub sweep {
     my @cases = @_;
-    Kernel::be_ordinary();
+    Kernel::give_way();
     my @killed = grep { !$_->{is_paused} } @cases;
     end_processes(\&Processes::all, @killed) if @killed;
     end_groups(@killed);

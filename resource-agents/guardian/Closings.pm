@@ -5,24 +5,28 @@
 #                     named STATE.DUE.PID.NAME. STATE is "pausing" or "killing", and at the end "paused" or
 #                     "killed". DUE is the deadline, or 0 if the daemon asked. PID is the guardian's. The lines of
 #                     a mark are "processes NUMBER" for those killed, and "address HEX" for each one removed.
-#                     Only the daemon removes marks, and the folder can go only with the last one.
-#   asked/HOW.NAME.RESOURCE  the daemon asks to "pause" or "kill" the resource now. The file becomes the mark.
-#   opening/RESOURCE  exists while the daemon's own process thaws the resource or adds its address
+#                     A mark is removed only when the resource has a later deadline, and the folder can go only
+#                     with the last one.
+#   asked/HOW.NAME.RESOURCE  the daemon asks to "pause", "kill" or "resume" the resource now. The file becomes the
+#                     mark, or for a resume the announcement.
+#   opening/RESOURCE@PID@START-TICKS  announces that this process is about to thaw the resource or add its address
 #   spared            "PID START-TICKS" of the last daemon that obeys these files
 package Closings;
 use strict;
 use warnings;
 use Files qw(append entries lines name_of);
+use Processes;
 # The limit of attempts to make a mark while the daemon removes the folder.
 use constant TRIES => 3;
 
 my %BEGUN = (pause => 'pausing', kill => 'killing');
-my $run;
+my ($run, $own_start);
 my $count = 0;
 
 sub begin {
     ($run) = @_;
-    mkdir "$run/$_" for qw(asked closed paused);
+    $own_start = Processes::stat_of($$)->{start};
+    mkdir "$run/$_" for qw(asked closed opening paused);
     return;
 }
 
@@ -39,16 +43,43 @@ sub at_deadline {
     return $order;
 }
 
-# Takes the daemon's requests, as orders. If two guardians look at once, only one gets each.
-sub take_requests {
+sub requests {
+    my @requests;
+    for my $file (entries("$run/asked")) {
+        my ($how, $name, $resource) = name_of($file) =~ /^(pause|kill|resume)\.([^.]+)\.(.+)$/ or next;
+        push @requests, { file => $file, how => $how, name => $name, resource => $resource };
+    }
+    return @requests;
+}
+
+# Takes requests to pause or kill, as orders. If two guardians look at once, only one gets each.
+sub take {
+    my @requests = @_;
     my @orders;
-    for my $request (entries("$run/asked")) {
-        my ($how, $name, $resource) = name_of($request) =~ /^(pause|kill)\.([^.]+)\.(.+)$/s or next;
-        my $order = order($resource, $how, "0.$$.$name");
-        $order->{was_open} = mkdir "$run/closed/$resource";
-        push @orders, $order if rename($request, file_of($order));
+    for my $request (@requests) {
+        my $order = order($request->{resource}, $request->{how}, "0.$$.$request->{name}");
+        $order->{was_open} = mkdir "$run/closed/$request->{resource}";
+        push @orders, $order if rename($request->{file}, file_of($order));
     }
     return @orders;
+}
+
+# Takes a request to resume. Returns its announcement, which the caller removes.
+sub announce {
+    my ($request) = @_;
+    my $announcement = "$run/opening/$request->{resource}\@$$\@$own_start";
+    return rename($request->{file}, $announcement) ? $announcement : ();
+}
+
+# Opens a paused resource, and returns the lines of its marks. Nothing if it stays closed.
+sub reopen {
+    my ($resource, $deadline) = @_;
+    my $folder = "$run/closed/$resource";
+    my @marks = entries($folder);
+    return if !-e "$run/paused/$resource" || grep { name_of($_) !~ /^paused\.(\d+)/ || $1 >= $deadline } @marks;
+    my @told = map { lines($_) } @marks;
+    unlink @marks;
+    return rmdir($folder) || !-e $folder ? \@told : ();
 }
 
 sub order {
@@ -81,9 +112,12 @@ sub states_of {
     return map { name_of($_) =~ /^(\w+)/ } entries("$run/closed/$resource");
 }
 
-sub is_opening {
-    my ($resource) = @_;
-    return -e "$run/opening/$resource";
+# The living processes that are about to open one of these resources, each as [RESOURCE, PID, START-TICKS].
+sub openers {
+    my @resources = @_;
+    my %meant = map { $_ => 1 } @resources;
+    return grep { @$_ == 3 && $meant{ $_->[0] } && Processes::runs(@$_[ 1, 2 ]) }
+        map { [ split /@/, name_of($_) ] } entries("$run/opening");
 }
 
 sub is_obeyed_by {

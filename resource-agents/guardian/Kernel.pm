@@ -6,7 +6,7 @@ use Config;
 use Files qw(put);
 use constant CLOCK_BOOTTIME => 7;
 use constant { SCHED_OTHER => 0, SCHED_FIFO => 1, REAL_TIME_PRIORITY => 20 };
-use constant { PRIO_PROCESS => 0, LEAST_NICE => -20 };
+use constant { PRIO_PROCESS => 0, LEAST_NICE => -20, SOMEWHAT_FAVOURED => -10 };
 use constant MCL_CURRENT => $Config{archname} =~ /^(?:powerpc|ppc)/ ? 0x2000 : 1;
 
 my ($clock_gettime, $sched_setscheduler, $mlockall) = numbers();
@@ -53,10 +53,11 @@ sub step_back {
     return;
 }
 
-# For long work that no deadline waits for. It must not keep the processor from the daemon's heartbeats.
-sub be_ordinary {
+# For long work that no deadline waits for. It must not keep the processor from the daemon's heartbeats, but a
+# busy machine should not put it off for seconds either.
+sub give_way {
     schedule(SCHED_OTHER, 0);
-    setpriority(PRIO_PROCESS, 0, 0);
+    setpriority(PRIO_PROCESS, 0, SOMEWHAT_FAVOURED);
     put('/proc/self/oom_score_adj', '0');
     return;
 }

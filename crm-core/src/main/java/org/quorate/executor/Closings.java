@@ -19,9 +19,13 @@ record Closings(Path run) {
     private static final Pattern MARK = Pattern
             .compile("(pausing|paused|killing|killed)\\.(\\d{1,18})\\.(\\d{1,9})\\.(.+)");
 
+    /** How the name of this process's announcements ends. */
+    private static final String SELF = ProcessTable.stat(ProcessHandle.current().pid())
+            .map(stat -> "@" + stat.pid() + "@" + stat.startTicks()).orElseThrow();
+
     /** What the daemon can ask for. */
     enum How {
-        PAUSE, KILL
+        PAUSE, KILL, RESUME
     }
 
     enum State {
@@ -131,13 +135,23 @@ record Closings(Path run) {
         return folder(resource).toFile().delete() || !has(resource);
     }
 
+    /** The living processes that have announced that they open the resource. */
+    List<ProcessTable.Stat> openers(String resource) {
+        return names(run.resolve("opening")).stream().map(name -> name.split("@", -1))
+                .filter(words -> words.length == 3 && words[0].equals(resource))
+                .flatMap(words -> ProcessTable.stat(Long.parseLong(words[1]))
+                        .filter(stat -> stat.startTicks() == Long.parseLong(words[2]) && !stat.isZombie())
+                        .stream())
+                .toList();
+    }
+
     /**
      * Takes a step unless the resource is closed, and returns false if it is. The guardian cannot undo a step
      * that this process has yet to take. So it kills the daemon if a deadline comes before the step has
      * ended.
      */
     boolean unlessClosed(String resource, Opening step) throws IOException {
-        var announcement = Files.writeString(run.resolve("opening").resolve(resource), "");
+        var announcement = Files.writeString(run.resolve("opening").resolve(resource + SELF), "");
         try {
             return !has(resource) && step.take();
         } finally {

@@ -14,14 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the guardian pause or kill a resource now, and waits for that. If the guardian is dead or stands still,
- * its program is run once instead. Thread-safe, for one thread per resource.
+ * Has the guardian pause, kill or resume a resource now, and waits for that. If the guardian is dead or
+ * stands still, its program is run once instead. Thread-safe, for one thread per resource.
  */
 final class GuardianRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardianRequests.class);
     /** How long the guardian may take to begin. The second run then still fits the isolation budget. */
     private static final Duration PATIENCE = Duration.ofMillis(40);
+    /** A resume takes a few system calls. */
+    private static final Duration LONGEST_RESUME = Duration.ofMillis(100);
     /** Longer than two of the guardian's children may take, one after the other. */
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration FIRST_LOOK = Duration.ofMillis(1);
@@ -48,7 +50,7 @@ final class GuardianRequests {
     List<Mark> ask(How how, String resource) throws IOException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             var abandoned = closings.marks(resource).stream().filter(Mark::isAbandoned).toList();
-            var name = ProcessHandle.current().pid() + "-" + lastNumber.incrementAndGet();
+            var name = newName();
             awaitBeginning(closings.ask(abandoned.isEmpty() ? how : How.KILL, name, resource));
             await(resource, () -> isOver(closings.marks(resource), name));
             abandoned.forEach(Mark::endAsKilled);
@@ -58,6 +60,24 @@ final class GuardianRequests {
             }
         }
         throw new IOException(ATTEMPTS + " guardians died while they took " + resource + " down");
+    }
+
+    /**
+     * Returns when a guardian has resumed the resource, or has refused that. One that stands still meanwhile
+     * is killed, because the resource's next pause waits for this call.
+     */
+    void resume(String resource) throws IOException {
+        awaitBeginning(closings.ask(How.RESUME, newName(), resource));
+        if (!comesTrue(() -> closings.openers(resource).isEmpty(), LONGEST_RESUME)) {
+            var stalled = closings.openers(resource);
+            LOG.warn("the guardian stands still while it resumes {}, so it is replaced", resource);
+            stalled.forEach(guardian -> Posix.kill(guardian.pid()));
+            OrphanAgents.awaitEnd(stalled);
+        }
+    }
+
+    private String newName() {
+        return ProcessHandle.current().pid() + "-" + lastNumber.incrementAndGet();
     }
 
     /** Waits for what the guardian does to the resource by itself. Returns false if it died over that. */

@@ -1,7 +1,6 @@
 package org.quorate.executor;
 
 import java.io.IOException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the guardian pause and kill resources, resumes them, and learns what the guardian has done by itself
+ * Has the guardian pause, kill and resume resources, and learns what the guardian has done by itself
  * (docs/design/enforcing.md). Every agent call passes through here, so that none runs in a frozen control
  * group or on a closed resource. The public methods return at once, take effect in the order of their calls,
  * and answer on another thread. Thread-safe.
@@ -157,40 +156,21 @@ public final class Pauses {
         inTurn(resource, () -> {
             if (!guardian.awaitEnd(resource) || !isPaused(resource, closings.marks(resource))) {
                 runs.accept(false);
-            } else if (!thaw(resource)) {
+                return;
+            }
+            guardian.resume(resource);
+            if (closings.has(resource) || closed.isTooLateFor(resource)) {
                 report(resource);
-            } else if (cgroups.isFreezing(resource) && !closings.has(resource)) {
+            } else if (cgroups.isFreezing(resource)) {
                 runs.accept(false);
             } else if (traces.hasAddresses(start)) {
+                traces.announceAddresses(resource);
                 startAgain(start, new Resuming(new AgentRun(), runs));
             } else {
                 endPause(resource);
                 runs.accept(true);
             }
         });
-    }
-
-    /** Returns false if the resource is closed for its present deadline. */
-    private boolean thaw(String resource) throws IOException {
-        for (var mark : closings.marks(resource)) {
-            if (mark.hasEnded()) {
-                traces.withdrawn(resource,
-                        mark.told("address").stream().map(HexFormat.of()::parseHex).toList());
-            }
-        }
-        boolean isThawed = closed.reopen(resource) && closings.unlessClosed(resource, () -> {
-            if (closed.isTooLateFor(resource)) {
-                return false;
-            }
-            if (cgroups.thaw(resource)) {
-                traces.restoreAddresses(resource);
-            }
-            return true;
-        });
-        if (isThawed) {
-            traces.announceAddresses(resource);
-        }
-        return isThawed;
     }
 
     private void startAgain(AgentCall start, Resuming resume) {

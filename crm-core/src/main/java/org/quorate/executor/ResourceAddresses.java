@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,8 +45,6 @@ final class ResourceAddresses {
     private final Path earlier;
     /** A cache of {@link #notes}. */
     private final Map<String, Set<NodeAddress>> brought = new ConcurrentHashMap<>();
-    /** What the last pause of each resource took away. */
-    private final Map<String, List<byte[]>> withdrawn = new ConcurrentHashMap<>();
     /** The last call of each address agent. */
     private final Map<String, AgentCall> named = new ConcurrentHashMap<>();
 
@@ -115,35 +112,12 @@ final class ResourceAddresses {
     void forget(String resource) throws IOException {
         brought.remove(resource);
         named.remove(resource);
-        withdrawn.remove(resource);
         Files.deleteIfExists(notes.resolve(resource));
     }
 
     /** Call when the guardian has removed a resource's addresses for good. */
     void removed(String resource) {
-        withdrawn.remove(resource);
         brought.remove(resource);
-    }
-
-    /** Call when the guardian has removed these for a pause. They stay on record. */
-    void withdrawn(String resource, List<byte[]> told) {
-        if (!told.isEmpty()) {
-            withdrawn.put(resource, told);
-        }
-    }
-
-    /**
-     * Puts back the IPv4 addresses that were withdrawn. An agent can take most of a second for that while the
-     * cluster elects a leader after the same outage.
-     */
-    void restore(String resource) {
-        try {
-            for (var told : Objects.requireNonNullElse(withdrawn.remove(resource), List.<byte[]>of())) {
-                Rtnetlink.restoreIfVersion4(told);
-            }
-        } catch (IOException e) {
-            LOG.warn("addresses are left to the agent resource={} why=\"{}\"", resource, e.getMessage());
-        }
     }
 
     /** Announces the IPv4 addresses of a resource, as far as they are still here. */

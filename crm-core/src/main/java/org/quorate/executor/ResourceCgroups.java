@@ -131,19 +131,6 @@ final class ResourceCgroups {
         }
     }
 
-    /** Returns false if the processes stay frozen. */
-    boolean thaw(String resource) {
-        try {
-            if (folder != null && isFreezing(resource)) {
-                Files.writeString(folder.resolve(resource).resolve(FREEZE), "0");
-            }
-            return true;
-        } catch (IOException e) {
-            LOG.error("cannot thaw resource={}: {}", resource, e.getMessage());
-            return false;
-        }
-    }
-
     int kill(String resource) {
         return folder == null ? 0 : killGroup(folder.resolve(resource));
     }

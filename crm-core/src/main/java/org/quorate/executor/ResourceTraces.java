@@ -127,19 +127,10 @@ final class ResourceTraces {
         }
     }
 
-    /** Takes note of addresses that the guardian has removed for a pause, each as the kernel described it. */
-    void withdrawn(String resource, List<byte[]> told) {
-        addresses.withdrawn(resource, told);
-    }
-
     /** Announces the IPv4 addresses of a resource, and returns the others. */
     List<NodeAddress> announceAddresses(String resource) {
         addresses.announce(resource);
         return addresses.version6(resource);
-    }
-
-    void restoreAddresses(String resource) {
-        addresses.restore(resource);
     }
 
     /** Whether a pause takes addresses from the resource. */

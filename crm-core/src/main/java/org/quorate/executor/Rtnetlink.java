@@ -107,15 +107,6 @@ final class Rtnetlink {
         }
     }
 
-    /** Puts a removed address back, with its label and scope, from the body of the kernel's message. */
-    static void restoreIfVersion4(byte[] told) throws IOException {
-        try (var kernel = new NetlinkSocket()) {
-            if (told[0] == AF_INET && !kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, ByteBuffer.wrap(told))) {
-                throw new IOException("the kernel refuses " + kernel.told(told).address());
-            }
-        }
-    }
-
     /**
      * Makes the kernel keep secondary addresses. Otherwise removing an address would also remove the others
      * in its network.

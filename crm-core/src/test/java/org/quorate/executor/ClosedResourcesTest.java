@@ -173,6 +173,8 @@ class ClosedResourcesTest {
         assertThat(pause()).isTrue();
 
         assertThat(isAlive(web) && shop.isFrozen("web")).isTrue();
+        assertThat(resume().join()).isTrue();
+        assertThat(shop.isFrozen("web")).isFalse();
     }
 
     @Test

@@ -104,7 +104,8 @@ class GuardianHoldsTest {
 
     @Test
     void killsADaemonThatStandsStillWhileItOpensTheResource() throws IOException {
-        Files.createFile(run.resolve("opening/web"));
+        Files.createFile(run.resolve("opening/web@" + daemon.pid() + "@"
+                + ProcessTable.stat(daemon.pid()).orElseThrow().startTicks()));
 
         files.write(SampleHolds.orders(ZERO, Map.of("web", SampleHolds.of(Guard.STOP, ZERO))));
 

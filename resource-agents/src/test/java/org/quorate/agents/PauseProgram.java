@@ -20,8 +20,9 @@ import org.quorate.executor.LocalExecutor;
 import org.quorate.model.AgentName;
 
 /**
- * A program that pauses and resumes an address of Debian's agent: first as the daemon does, then with the
- * pause by the guardian. It writes what it sees to the file {@code seen} in the folder that is its argument.
+ * A program that pauses and resumes an address of Debian's agent: first at the daemon's request, then with
+ * the pause at a deadline. It writes what it sees to the file {@code seen} in the folder that is its
+ * argument.
  */
 final class PauseProgram {
 
@@ -57,12 +58,14 @@ final class PauseProgram {
         look("start");
         executor.pauses().pause("vip", answers::add);
         look("pause");
-        // This agent adds nothing, so the address must come from the daemon.
+        // This agent adds nothing, so the address must come from the guardian.
         executor.pauses().resume(new AgentCall("vip", AgentName.ocf("quorate", "Dummy"), AgentAction.START,
                 new TreeMap<>(), new TreeMap<>(), START.timeout()), answers::add);
         look("resume");
         answers.add(pauseByGuardian());
         look("guardian");
+        // A resume needs a later deadline. This is none.
+        Files.writeString(settings.folders().run().resolve("deadline"), "0 0 1\n0 0 1\n");
         executor.pauses().resume(START, answers::add);
         look("resume");
     }
