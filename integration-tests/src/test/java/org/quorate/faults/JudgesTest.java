@@ -167,6 +167,17 @@ class JudgesTest {
     }
 
     @Test
+    void aServerThatABlackoutHasPausedMayBeTakenOverLater() {
+        strike(Blow.Kind.BLACKOUT, "n1", 10_000, 15_000);
+        runs("web", "n1", -500, 10_300);
+        runs("web", "n2", 17_000, END);
+        assertThat(harm()).containsExactly("web ended on n1 at 10.300 s");
+
+        strike(Blow.Kind.SILENCE, "n1", 14_000, 20_000);
+        assertThat(harm()).isEmpty();
+    }
+
+    @Test
     void tenPercentOfLossExcusesNothingEvenWithAVoterDown() {
         strike(Blow.Kind.POWER_LOSS, "n3", 1000, 30_000);
         strike(new Blow(Blow.Kind.LOSS, "n1", 10, Duration.ZERO, Duration.ZERO), 5000, 20_000);

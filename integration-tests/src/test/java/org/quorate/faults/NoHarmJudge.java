@@ -88,7 +88,9 @@ final class NoHarmJudge {
         };
     }
 
-    private boolean mayEnd(Running run) {
+    private boolean mayEnd(Running seenRun) {
+        var kind = seen.round().kindOf(seenRun.resource());
+        var run = kind == StormService.Kind.PAUSED ? withItsPause(seenRun) : seenRun;
         if (isPowerLost(run.node(), new Period(run.from(), run.until())) || wasAsked(run)
                 || seen.isOfRestoredPairNode(run)) {
             return true;
@@ -97,13 +99,23 @@ final class NoHarmJudge {
                 .anyMatch(period -> run.from() > period.from() - STARTING && endsIn(run, period));
         // The owners in a pair keep everything without a lease.
         boolean isKept = seen.round().shape().isPair() && !seen.hasGrown(run.until());
-        return isYoung || switch (seen.round().kindOf(run.resource())) {
-            case PAUSED -> !isKept && endsIn(run, lost(run.node()));
-            case STOPPED, ADDRESS -> !isKept && endsIn(run, atRisk(run.node()));
-            case DATA -> false;
-            case AT_LEAST_ONE ->
-                isAlsoElsewhere(run) || (!isKept && !isLastOfTwo(run) && endsIn(run, lost(run.node())));
+        return switch (kind) {
+            case PAUSED -> isYoung || (!isKept && endsIn(run, lost(run.node())));
+            case STOPPED, ADDRESS -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
+            case DATA -> isYoung;
+            case AT_LEAST_ONE -> isAlsoElsewhere(run)
+                    || (!isLastOfTwo(run) && (isYoung || (!isKept && endsIn(run, lost(run.node())))));
         };
+    }
+
+    /** A paused process gives no sign. It may have lived until its resource was started again. */
+    private Running withItsPause(Running run) {
+        if (seen.round().shape().isPair() || !endsIn(run, atRisk(run.node()))) {
+            return run;
+        }
+        long next = runs.stream().filter(other -> other.resource().equals(run.resource()))
+                .mapToLong(Running::from).filter(from -> from > run.until()).min().orElse(run.until());
+        return new Running(run.node(), run.resource(), run.from(), next);
     }
 
     private boolean wasAsked(Running run) {
