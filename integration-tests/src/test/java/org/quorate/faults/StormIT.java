@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.inventory.Listed;
@@ -39,6 +41,18 @@ class StormIT {
     @BeforeAll
     static void needsRoot() {
         assumeTrue(System.getProperty("user.name").equals("root"), "a storm needs root");
+    }
+
+    /** One round of each shape. A change of the draw gives these seeds other rounds. */
+    @Listed("fault scenario")
+    @ParameterizedTest(name = "storm {0}: {1}")
+    @CsvSource({"40, a silent and stalled node among 5000 processes",
+            "245, a lost arbiter and a stalled guardian", "102, a power loss on a bad link",
+            "71, a power loss during a rotation of keys"})
+    void noJudgeObjects(long seed, String about) throws IOException, InterruptedException {
+        var result = RoundRun.play(StormRound.draw(seed, StormShape.of(seed)));
+
+        assertThat(result.hasPassed()).as("%s%n%s", about, result.story()).isTrue();
     }
 
     private static void plantLyingAgent(LabNode node) throws IOException {

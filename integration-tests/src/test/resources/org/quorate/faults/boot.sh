@@ -25,6 +25,7 @@ for trait in "$@"; do
         read -r jdk <"$home/lib/java-home"
         mkdir -p "${trait#*=}"
         for file in "$jdk/lib/modules" "$jdk/lib/server/libjvm.so" "$home/lib/$(cat "$home/lib/build")/quorated.aot"; do
+            [ -e "$file" ] || continue # The distribution for tests has no cache.
             copy=${trait#*=}/${file##*/}
             [ -e "$copy" ] || { cp -pL "$file" "$copy" && sync "$copy"; }
             mount --bind "$copy" "$file"
