@@ -18,6 +18,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Owners;
 import org.quorate.state.Pairs;
 import org.quorate.state.Work;
+import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
@@ -91,7 +92,7 @@ public final class StatusMaking {
         long done = transition.actions().stream().filter(action -> progress.hasSucceeded(action.id()))
                 .count();
         long ended = transition.actions().stream().filter(progress::hasEnded).count();
-        return new TransitionStatus(snapshot.isSettled() && !isLogWaiting(), transition.id(),
+        return new TransitionStatus(snapshot.isSettled() && logTrouble().isEmpty(), transition.id(),
                 transition.basedOn(),
                 transition.actions().size(), done, ended - done, snapshot.decision().actionsToCome(),
                 snapshot.open().stream().map(this::pending).toList());
@@ -138,17 +139,23 @@ public final class StatusMaking {
         notes.addAll(control.notes());
         notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
-        if (isLogWaiting()) {
-            notes.add("results or changes have waited " + snapshot.view().heard().logWaited().toSeconds()
-                    + " s for the log, so this status may be out of date; check the disks of the voters");
-        }
+        logTrouble().ifPresent(notes::add);
         return notes;
     }
 
-    /** Without quorum the wait needs no note of its own. */
-    private boolean isLogWaiting() {
-        return snapshot.view().quorum().isQuorate()
-                && snapshot.view().heard().logWaited().toSeconds() >= LOG_WAIT_SHOWN_S;
+    /** Without quorum a wait for the log needs no note of its own. */
+    private Optional<String> logTrouble() {
+        var heard = snapshot.view().heard();
+        if (heard.logFault().isPresent()) {
+            return Optional.of(Assessment.UNWRITABLE_LOG + ", so this status may be out of date: "
+                    + heard.logFault().get() + ". It keeps its resources, unless the others go on without it "
+                    + "for 2 minutes, and recovers by itself once that is mended");
+        }
+        long waitedS = heard.logWaited().toSeconds();
+        return snapshot.view().quorum().isQuorate() && waitedS >= LOG_WAIT_SHOWN_S
+                ? Optional.of("results or changes have waited " + waitedS + " s for the log, so this status "
+                        + "may be out of date; check the disks of the voters")
+                : Optional.empty();
     }
 
     /** Settings that void the cluster's safety guarantees. */

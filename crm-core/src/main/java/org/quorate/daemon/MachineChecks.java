@@ -63,7 +63,7 @@ final class MachineChecks {
     private Optional<String> disk() {
         var data = settings.folders().data();
         long free = data.toFile().getUsableSpace() >> 20;
-        return Optional.of(data + " has " + free + " MiB free, and the daemon ends on a full disk; free "
+        return Optional.of(data + " has " + free + " MiB free, and the log stops on a full disk; free "
                 + LEAST_FREE_MIB + " MiB").filter(_ -> free < LEAST_FREE_MIB);
     }
 

@@ -100,6 +100,7 @@ public record StatusSections(ClusterStatus status, Paint paint) {
     /** What {@code simple} and {@code cluster health} count as a problem. */
     public static List<String> troubles(ClusterStatus status) {
         var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
+        Assessment.logTrouble(status).ifPresent(found::add);
         Assessment.offline(status).forEach(node -> found.add("node " + node + " is offline"));
         status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
                 .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));

@@ -44,6 +44,8 @@ public final class PairController {
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     /** The interval while the node is about to serve by itself. */
     private static final Duration LOOK_CLOSELY = Duration.ofMillis(10);
+    /** A node that cannot record that it goes on alone would only leave its peer switched off. */
+    private static final String UNWRITABLE = "this node's log cannot be written; crm status says why";
 
     private final NodeName self;
     private final Sight sight;
@@ -121,6 +123,10 @@ public final class PairController {
         if (!(stage instanceof Stage.Watching)) {
             return;
         }
+        if (sight.view().logFault().isPresent()) {
+            waiting = isSilent() ? UNWRITABLE : "";
+            return;
+        }
         if (sight.leadership() instanceof Leadership.Leads && now >= notBefore
                 && Pairs.areDue(sight.state(), sight.atSetUp())) {
             notBefore = now + AGAIN.toNanos();
@@ -176,6 +182,12 @@ public final class PairController {
 
     private void closed(PairEvent.Closed closed) {
         if (!(stage instanceof Stage.Closing(var forcedBy))) {
+            return;
+        }
+        if (sight.view().logFault().isPresent()) {
+            var forced = ForcedQuorum.of(sight, self);
+            var refusal = new ForcedQuorum(forced.warrant(), forced.others(), Optional.of(UNWRITABLE));
+            reopen(forcedBy.isPresent() ? List.of(new PairEffect.Answer(refusal)) : List.of());
             return;
         }
         var log = WholeLog.of(sight.state(), closed.later(), closed.replicas());

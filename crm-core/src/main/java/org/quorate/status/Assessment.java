@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.model.Role;
@@ -14,6 +15,9 @@ import org.quorate.model.Role;
  * @param problems the worst first
  */
 public record Assessment(Level level, List<String> problems) {
+
+    /** How the note of a node begins whose replica is closed. Its status is then no proof of health. */
+    public static final String UNWRITABLE_LOG = "this node cannot write its log";
 
     /** How bad it is. */
     public enum Level {
@@ -41,6 +45,7 @@ public record Assessment(Level level, List<String> problems) {
         if (!status.quorum().isQuorate()) {
             critical.add("no quorum");
         }
+        logTrouble(status).ifPresent(degraded::add);
         offline(status).forEach(node -> degraded.add("node " + node + " is offline"));
         for (var node : status.nodes()) {
             if (node.isUp() && (node.isStandby() || node.isInMaintenance())) {
@@ -58,6 +63,12 @@ public record Assessment(Level level, List<String> problems) {
         var level = !critical.isEmpty() ? Level.CRITICAL : degraded.isEmpty() ? Level.OK : Level.DEGRADED;
         critical.addAll(degraded);
         return new Assessment(level, List.copyOf(critical));
+    }
+
+    /** Present if the node that tells this status cannot write its log. */
+    public static Optional<String> logTrouble(ClusterStatus status) {
+        return Optional.of(UNWRITABLE_LOG)
+                .filter(words -> status.remarks().notes().stream().anyMatch(note -> note.startsWith(words)));
     }
 
     /** The voters that are not up. */

@@ -156,11 +156,12 @@ public final class FakeControl implements ClusterControl {
         return new LocalView("demo", N1, "test", revision,
                 new LocalView.Quorum(lease, new TreeSet<>(Set.of(N1, N2))),
                 new Leadership.Follows(N2, 3), new MembershipView(new TreeMap<>(), new TreeMap<>(),
-                        Duration.ofMillis(10), true, logWaited),
+                        Duration.ofMillis(10), true, logWaited, logFault),
                 Path.of("/var/log/quorate/quorated.log"));
     }
 
     Duration logWaited = Duration.ZERO;
+    Optional<String> logFault = Optional.empty();
 
     /** The priority of the heartbeats. */
     ThreadPriority urgency = ThreadPriority.REAL_TIME;

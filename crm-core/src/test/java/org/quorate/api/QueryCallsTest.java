@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.quorate.codec.JsonAt;
@@ -15,6 +16,7 @@ import org.quorate.model.Score;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.OpRecord;
+import org.quorate.status.Assessment;
 
 /** Tests the status and the other read-only calls. */
 class QueryCallsTest extends RoutesFixture {
@@ -63,6 +65,17 @@ class QueryCallsTest extends RoutesFixture {
         assertThat(status.flag("settled", true)).isFalse();
         assertThat(status.list("notes", note -> note.text())).singleElement().asString()
                 .contains("have waited 12 s for the log");
+    }
+
+    @Test
+    void aNodeThatCannotWriteItsLogIsNeitherSettledNorHealthy() {
+        control.logFault = Optional.of("No space left on device");
+
+        var status = StatusMaking.of(control, Instant.EPOCH);
+
+        assertThat(status.transition().isSettled()).isFalse();
+        assertThat(status.remarks().notes()).singleElement().asString().contains("No space left on device");
+        assertThat(Assessment.of(status).problems()).contains(Assessment.UNWRITABLE_LOG);
     }
 
     @Test

@@ -6,7 +6,8 @@ import java.util.SortedSet;
 
 /**
  * This node's replica, for a node that continues the log alone (docs/design/pair.md). Closing and opening
- * block, and only one thread may do that. A failure is reported as {@link MembershipEvent.LogFailed}.
+ * block, and only one thread may do that. A failure shows as {@link MembershipView#logFault}, and the
+ * replica is tried again until it opens.
  */
 public interface LocalReplica {
 
@@ -19,7 +20,11 @@ public interface LocalReplica {
     /** The nodes that are heard, and have gone on alone in an epoch of their own. Thread-safe. */
     SortedSet<NodeName> rivals();
 
-    /** Closes the replica, so that it acknowledges nothing any more. Empty if that has failed. */
+    /**
+     * Closes the replica, so that it acknowledges nothing any more. Empty if the daemon is ending. If there
+     * is a {@link MembershipView#logFault} afterwards, the log was not read, and only {@link #resume} may
+     * follow.
+     */
     Optional<Closed> suspend();
 
     /** Opens the replica as it was. */
@@ -27,7 +32,7 @@ public interface LocalReplica {
 
     /**
      * Records the warrant durably, and opens the replica as the only one. All its entries are then committed,
-     * and the command follows them before any other, also after a crash.
+     * and the command follows them before any other, also after a crash. Waits until the disk takes it.
      *
      * @param lineage the lineage after the command
      */

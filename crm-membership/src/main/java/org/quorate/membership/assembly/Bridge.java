@@ -111,6 +111,14 @@ final class Bridge implements LogListener, LogControl {
     }
 
     @Override
+    public void unwritable(Optional<String> why) {
+        var known = memory;
+        if (known != null) {
+            known.logFault(why);
+        }
+    }
+
+    @Override
     public void notice(String text) {
         var known = memory;
         if (known != null) {
@@ -188,7 +196,10 @@ final class Bridge implements LogListener, LogControl {
 
     @Override
     public void stand(NodeName silentLeader, long term) {
-        open().ifPresent(known -> known.stand(silentLeader, term));
+        var known = log;
+        if (known != null && !closing) {
+            known.stand(silentLeader, term);
+        }
     }
 
     @Override

@@ -65,6 +65,7 @@ public final class Heartbeats implements AutoCloseable {
     private volatile boolean logChanged = true;
     /** Why the cluster rejects this node; empty if it does not. */
     private volatile String rejection = "";
+    private volatile Optional<String> logFault = Optional.empty();
     private long wakeAt;
     private long polledAt;
     private long ranAt;
@@ -146,7 +147,13 @@ public final class Heartbeats implements AutoCloseable {
     public MembershipView view() {
         var latest = state;
         long now = clock.nanos();
-        return latest.view(now).waitedAtLeast(latest.logWaited(settings.self(), now));
+        return latest.view(now).waitedAtLeast(latest.logWaited(settings.self(), now)).withLogFault(logFault);
+    }
+
+    /** Sets {@link MembershipView#logFault}. Thread-safe. */
+    public void logFault(Optional<String> fault) {
+        logFault = fault;
+        wakeUp();
     }
 
     /** The timing statistics of the heartbeat thread. Thread-safe. */

@@ -15,19 +15,20 @@ import org.quorate.membership.VoterList;
  * @param hears which nodes each voter says it hears
  * @param lists which voter list each voter has applied
  * @param regainedAt when a majority last answered after none had for L, or {@link Majority#NONE}
+ * @param lag how long the voters have gone on without this node
  */
 record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
         SortedMap<NodeName, List<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
-        long regainedAt) {
+        long regainedAt, Lag lag) {
 
     static final Contact NONE = new Contact(Readings.empty(), Readings.empty(), Sorted.empty(),
-            Sorted.empty(), Majority.NONE);
+            Sorted.empty(), Majority.NONE, Lag.NONE);
 
     /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
     Contact heard(NodeName from, long now) {
-        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt);
+        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt, lag);
     }
 
     Contact answered(NodeName voter, Message.Answer answer, long now) {
@@ -38,11 +39,15 @@ record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
         return new Contact(answeredAsOf.with(voter, answer.sentAt()), heardAt,
                 answer.hears().equals(hears.get(voter)) ? hears : Sorted.with(hears, voter, answer.hears()),
                 listsWith(voter, answer.votersVersion(), now),
-                regainedAt);
+                regainedAt, lag);
     }
 
     Contact regained(long now) {
-        return new Contact(answeredAsOf, heardAt, hears, lists, now);
+        return new Contact(answeredAsOf, heardAt, hears, lists, now, lag);
+    }
+
+    Contact with(Lag next) {
+        return new Contact(answeredAsOf, heardAt, hears, lists, regainedAt, next);
     }
 
     private SortedMap<NodeName, ListSeen> listsWith(NodeName voter, long version, long now) {

@@ -153,7 +153,7 @@ final class HeartbeatStep {
         var hears = book.heardWithin(timings().failureDetection(), now);
         var answered = book.answer(new Owner(node, renew.incarnation()), renew, applied, hears, now);
         book = answered.book();
-        send(node, answered.answer());
+        send(node, hasLeader() ? answered.answer() : answered.answer().withoutIndex());
     }
 
     /**

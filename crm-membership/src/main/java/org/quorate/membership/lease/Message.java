@@ -28,6 +28,7 @@ public sealed interface Message {
     /**
      * The voter's answer; {@code incarnation} and {@code sentAt} are those of the Renew.
      *
+     * @param appliedIndex how far the voter's log has come; -1 while it has no leader and so cannot go on
      * @param hears the nodes that the voter has heard within D, in order
      */
     record Answer(Incarnation incarnation, long sentAt, Standing standing, long appliedIndex,
@@ -35,6 +36,10 @@ public sealed interface Message {
 
         public Answer {
             hears = List.copyOf(hears);
+        }
+
+        Answer withoutIndex() {
+            return new Answer(incarnation, sentAt, standing, -1, votersVersion, hears);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.membership.lease;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
@@ -18,7 +19,7 @@ final class StallPhase {
     /** The same for a leader's first entry, which also waits for new connections and for a replay. */
     private static final Duration FIRST_ENTRY_LIMIT = Duration.ofSeconds(10);
 
-    /** How long a member may lag and apply nothing. It then stops its resources itself, and exits. */
+    /** How long the others may go on without a member. It then stops its resources itself, and exits. */
     static final Duration OWN_LIMIT = Duration.ofMinutes(2);
 
     /** The leader gives up on a stalled member that is still heard only after the time for a clean stop. */
@@ -65,18 +66,28 @@ final class StallPhase {
         }
     }
 
-    /** Compares this member's position with a voter's answer. Time without a majority does not count. */
+    /**
+     * Counts the time in which the others go on without this member. Only then does it help anybody that it
+     * stops its resources. A voter that is ahead proves that only if it hears a majority besides this node.
+     */
     static void compare(HeartbeatStep step, Message.Answer answer) {
-        var me = new Owner(step.self, step.holder.holding().mine());
-        if (answer.appliedIndex() <= step.applied.index() || !step.holder.isHeld()) {
+        if (answer.appliedIndex() <= step.applied.index() || !step.holder.isHeld()
+                || !isMajorityOfOthers(step, answer.hears())) {
             return;
         }
-        var stall = stall(step, me, step.applied.index());
-        if (stall.since() < step.contact.regainedAt()) {
-            stall = new Stall(stall.appliedIndex(), step.now);
+        var lag = step.contact.lag().seen(step.applied.index(), step.now);
+        if (lag.length().compareTo(OWN_LIMIT) >= 0) {
+            step.tell(new MembershipEvent.NodeStalled(step.self, step.holder.holding().mine(),
+                    lag.appliedIndex(), lag.length()));
+            lag = Lag.NONE;
         }
-        step.detector = step.detector
-                .with(Sorted.with(step.detector.stalls(), me, reported(step, me, stall, OWN_LIMIT)));
+        step.contact = step.contact.with(lag);
+    }
+
+    private static boolean isMajorityOfOthers(HeartbeatStep step, List<NodeName> nodes) {
+        return nodes.stream()
+                .filter(node -> !node.equals(step.self) && step.standings().voters().contains(node))
+                .count() >= step.standings().majority();
     }
 
     /** Finds members that are cut off from the log: they are heard, but lag and apply nothing. */
@@ -88,15 +99,15 @@ final class StallPhase {
             if (owner.node().equals(step.self) || applied >= step.applied.index()) {
                 continue;
             }
-            stalls.put(owner, reported(step, owner, stall(step, owner, applied), MEMBER_LIMIT));
+            stalls.put(owner, reported(step, owner, stall(step, owner, applied)));
         }
         step.detector = step.detector.with(stalls);
     }
 
     /** Reports a stall that has reached its limit, and starts it again. */
-    private static Stall reported(HeartbeatStep step, Owner owner, Stall stall, Duration limit) {
+    private static Stall reported(HeartbeatStep step, Owner owner, Stall stall) {
         var stood = Duration.ofNanos(step.now - stall.since());
-        if (stood.compareTo(limit) < 0) {
+        if (stood.compareTo(MEMBER_LIMIT) < 0) {
             return stall;
         }
         step.tell(new MembershipEvent.NodeStalled(owner.node(), owner.incarnation(), stall.appliedIndex(),

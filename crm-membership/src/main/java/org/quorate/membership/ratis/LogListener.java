@@ -1,5 +1,6 @@
 package org.quorate.membership.ratis;
 
+import java.util.Optional;
 import org.quorate.membership.NodeName;
 
 /** The log's callbacks. They run on log threads and must not block. */
@@ -20,8 +21,11 @@ public interface LogListener {
     /** Reports a one-sentence notice for the operator. */
     void notice(String text);
 
-    /** The log cannot be written, or has closed itself. */
+    /** The log cannot go on, and waiting would not help. */
     void failed(String why);
+
+    /** The replica is closed because it cannot be written; empty when it is open again. */
+    void unwritable(Optional<String> why);
 
     /** Whether this voter may vote: a majority of voters remembers no entry that its log lacks. */
     boolean isLogConfirmed();

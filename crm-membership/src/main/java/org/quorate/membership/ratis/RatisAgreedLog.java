@@ -8,12 +8,15 @@ import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.LifeCycle;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogPeer;
@@ -32,7 +35,8 @@ public final class RatisAgreedLog implements LogControl {
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(10);
-    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
+    static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
+    private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
     private final VoterMarker marker;
     private final RaftGroupId group;
@@ -46,6 +50,7 @@ public final class RatisAgreedLog implements LogControl {
     private final LeaderChanges leaderChanges;
     private final AtomicLong adminCalls = new AtomicLong(1);
     private final Started started;
+    private final Thread closer = Thread.ofPlatform().name("log-close").daemon().unstarted(this::closeServer);
     private volatile boolean closing;
 
     private RatisAgreedLog(VoterMarker marker, RaftServer server, ClientId client,
@@ -68,9 +73,12 @@ public final class RatisAgreedLog implements LogControl {
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken,
             RivalElection rival) {}
 
+    /** Where an opening of the replica takes up the state, and whom it tells if it breaks down. */
+    record Opening(Resumption from, Consumer<Breakdown> broken) {}
+
     /** Starts this node's replica from its data folder. It never replaces a missing log with an empty one. */
     static RatisAgreedLog start(LogSettings settings, StoredLog stored, SignedState state,
-            LogListener listener, Resumption from) throws LogStartFailed {
+            LogListener listener, Opening opening) throws LogStartFailed {
         var marker = stored.marker();
         StoredLog.checkPort(settings);
         var peerAddresses = new PeerAddresses(settings.peers());
@@ -97,7 +105,8 @@ public final class RatisAgreedLog implements LogControl {
             }
             var mark = AppliedMark.open(settings.dataFolder(), marked);
             var machine = new RatisStateMachine(state, listener,
-                    new RatisStateMachine.Life(clientId, token, mark, from, warrant));
+                    new RatisStateMachine.Life(clientId, token, mark, opening.from(), warrant,
+                            opening.broken()));
             var parameters = new PeerTransport.Endpoint(settings.listen(), tls,
                     shown -> filter.gate(shown, machine::isClosing)).asParameters();
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
@@ -250,14 +259,22 @@ public final class RatisAgreedLog implements LogControl {
         }
     }
 
-    boolean closeInTime() {
-        closing = true;
-        machine.expectClose();
-        submitter.close();
+    /** The newest term that this replica has seen, even if it could not store it. */
+    long term() {
+        return division.getInfo().getCurrentTerm();
+    }
+
+    /** Whether the replica has ended, so that another may use its files. May be called again. */
+    synchronized boolean closeInTime() {
+        if (!closing) {
+            closing = true;
+            machine.expectClose();
+            submitter.close();
+            closer.start();
+        }
         // A stalled disk blocks the server for ever. The node must still fall silent and exit.
         try {
-            return Thread.ofPlatform().name("log-close").daemon().start(this::closeServer)
-                    .join(CLOSE_LIMIT);
+            return closer.join(CLOSE_LIMIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -269,6 +286,10 @@ public final class RatisAgreedLog implements LogControl {
             server.close();
         } catch (IOException e) {
             LOG.warn("the log was not closed cleanly: {}", e.getMessage());
+        }
+        // Ratis returns at once if one of its own threads has begun to close the replica.
+        while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
+            LockSupport.parkNanos(CLOSE_POLL.toNanos());
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -54,16 +55,17 @@ final class RatisStateMachine extends BaseStateMachine {
     private volatile long commandIndex;
     private volatile long logIndex;
     private volatile boolean isCloseExpected;
-    private final AtomicBoolean toldClosed = new AtomicBoolean();
+    private final AtomicBoolean isReported = new AtomicBoolean();
     private volatile BooleanSupplier isStillPeer = () -> true;
 
     /** The values that belong to this opening of the replica.
      *
      * @param client the id under which this node submits
      * @param token identifies this life's entry in the log
+     * @param broken is told at most once, and must not block
      */
     record Life(ClientId client, long token, AppliedMark mark, Resumption from,
-            Optional<WarrantFile> warrant) {}
+            Optional<WarrantFile> warrant, Consumer<Breakdown> broken) {}
 
     RatisStateMachine(SignedState state, LogListener listener, Life life) {
         this.state = state;
@@ -253,8 +255,8 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLogFailed(@Nullable Throwable cause, @Nullable LogEntryProto entry) {
-        listener.failed(
-                "the log cannot be written: " + (cause == null ? "no reason given" : cause.getMessage()));
+        report(new Breakdown.WriteFailed(
+                cause == null ? "no reason given" : String.valueOf(cause.getMessage())));
     }
 
     @Override
@@ -267,14 +269,17 @@ final class RatisStateMachine extends BaseStateMachine {
      * stands for election: the others do not know it, and Ratis shuts it down silently.
      */
     void reportClosed(RaftPeerRole last) {
-        if (isCloseExpected || toldClosed.getAndSet(true)) {
-            return;
-        }
-        listener.failed(isStillPeer.getAsBoolean() && last != RaftPeerRole.CANDIDATE
+        report(new Breakdown.ClosedItself(isStillPeer.getAsBoolean() && last != RaftPeerRole.CANDIDATE
                 ? "the log has closed itself"
                 : "this voter was removed from the cluster, and its data folder can no longer be used; to "
                         + "add it again, type 'crm cluster add NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a "
-                        + "running node");
+                        + "running node"));
+    }
+
+    private void report(Breakdown breakdown) {
+        if (!isCloseExpected && !isReported.getAndSet(true)) {
+            life.broken().accept(breakdown);
+        }
     }
 
     /** Sets the check for whether this server is still a peer. It selects the message when the log closes. */

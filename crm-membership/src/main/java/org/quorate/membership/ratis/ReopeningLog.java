@@ -1,6 +1,5 @@
 package org.quorate.membership.ratis;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -40,10 +39,7 @@ public final class ReopeningLog implements AgreedLog {
     private final SignedState state;
     private final LogListener listener;
     private final KeyExchange exchange;
-    /** Incomplete while the replica is closed. */
-    private volatile CompletableFuture<RatisAgreedLog> opened = new CompletableFuture<>();
-    private volatile RatisAgreedLog last;
-    private boolean hasEnded;
+    private final ReplicaOpenings replica;
 
     private ReopeningLog(LogSettings settings, StoredLog stored, AgreedState agreed, NodeKeys keys,
             LogListener listener) throws LogStartFailed {
@@ -52,8 +48,7 @@ public final class ReopeningLog implements AgreedLog {
         var ofKeys = new KeyEntries();
         exchange = new KeyExchange(keys, ofKeys);
         state = new SignedState(agreed, keys, ofKeys);
-        last = RatisAgreedLog.start(settings, stored, state, listener, Resumption.NONE);
-        opened.complete(last);
+        replica = new ReplicaOpenings(settings, stored, state, listener);
     }
 
     /** Starts this node's replica from its data folder. */
@@ -68,49 +63,29 @@ public final class ReopeningLog implements AgreedLog {
 
     /** The replica, unless it is closed. */
     public Optional<RatisAgreedLog> open() {
-        var now = opened;
+        var now = replica.opened();
         return now.isDone() ? Optional.of(now.join()) : Optional.empty();
     }
 
     /** The nodes in any replica list that is in force, or was when the replica closed. */
     public SortedSet<NodeName> replicas() {
-        return last.replicas();
+        return replica.last().replicas();
+    }
+
+    /** See {@link RatisAgreedLog#stand}. */
+    public void stand(NodeName silentLeader, long term) {
+        replica.electionBegan();
+        open().ifPresent(log -> log.stand(silentLeader, term));
     }
 
     /** See {@link LocalReplica#suspend}. */
-    public synchronized Optional<LocalReplica.Closed> suspend() {
-        if (hasEnded) {
-            return Optional.empty();
-        }
-        opened = new CompletableFuture<>();
-        try {
-            if (!last.closeInTime()) {
-                throw new IOException("its disk does not answer");
-            }
-            return Optional.of(new LocalReplica.Closed(last.replicas(), forecast().commands()));
-        } catch (IOException | IllegalStateException e) {
-            listener.failed("the log could not be closed and read: " + e.getMessage());
-            return Optional.empty();
-        }
-    }
-
-    private SignedState.Forecast forecast() throws IOException {
-        return state.forecast(
-                LogFiles.in(settings.groupFolder(last.marker())).entriesAfter(last.reached().logIndex()));
+    public Optional<LocalReplica.Closed> suspend() {
+        return replica.suspend();
     }
 
     /** See {@link LocalReplica#resume}. */
-    public synchronized void resume() {
-        if (hasEnded) {
-            return;
-        }
-        try {
-            last = RatisAgreedLog.start(settings, StoredLog.check(settings), state, listener, last.reached());
-            opened.complete(last);
-            listener.leadershipMoved();
-        } catch (LogStartFailed e) {
-            listener.failed(String.valueOf(e.getMessage()));
-        }
+    public void resume() {
+        replica.resume();
     }
 
     /**
@@ -118,19 +93,8 @@ public final class ReopeningLog implements AgreedLog {
      *
      * @param recorded gets the warrant once it is durable, before the replica opens
      */
-    public synchronized void resumeAlone(Lineage lineage, byte[] command, Consumer<WarrantFile> recorded) {
-        if (hasEnded) {
-            return;
-        }
-        try {
-            var warrant = WarrantFile.of(StoredLog.check(settings).last(), lineage.epochs(),
-                    forecast().signing().apply(command));
-            warrant.write(settings.dataFolder());
-            recorded.accept(warrant);
-            resume();
-        } catch (IOException | LogStartFailed e) {
-            listener.failed("going on alone cannot be recorded: " + e.getMessage());
-        }
+    public void resumeAlone(Lineage lineage, byte[] command, Consumer<WarrantFile> recorded) {
+        replica.resumeAlone(lineage, command, recorded);
     }
 
     @Override
@@ -164,7 +128,7 @@ public final class ReopeningLog implements AgreedLog {
 
     /** While the replica is closed, a submission waits for it within its limit. */
     private CompletionStage<Submission> submitEntry(byte[] entry, Duration limit) {
-        var now = opened;
+        var now = replica.opened();
         if (now.isDone()) {
             return now.join().submit(entry, limit);
         }
@@ -181,7 +145,7 @@ public final class ReopeningLog implements AgreedLog {
 
     @Override
     public long appliedIndex() {
-        return last.appliedIndex();
+        return replica.last().appliedIndex();
     }
 
     @Override
@@ -192,14 +156,13 @@ public final class ReopeningLog implements AgreedLog {
     @Override
     public CompletionStage<PeerChange> changePeers(SortedSet<LogPeer> from, SortedSet<LogPeer> to,
             Duration limit) {
-        return last.changePeers(from, to, limit);
+        return replica.last().changePeers(from, to, limit);
     }
 
     @Override
-    public synchronized void close() {
-        hasEnded = true;
+    public void close() {
         exchange.close();
-        open().ifPresent(RatisAgreedLog::close);
+        replica.close();
     }
 
     /** Connects the exchange of keys with the log, both ways. */

@@ -38,6 +38,13 @@ final class TermFile {
         return properties.getProperty("term", "").matches("\\d{1,18}") && properties.containsKey("votedFor");
     }
 
+    /** Repairs the file for a replica that has just closed, and has voted in no later term than that. */
+    static void repairIfDamaged(Path file, long newestTerm) throws IOException {
+        if (Files.exists(file) && !isWhole(file)) {
+            repair(file, newestTerm);
+        }
+    }
+
     /**
      * Writes a safe file, with a term in which this voter cannot have voted. The other voters reach that term
      * through an election.

@@ -140,10 +140,10 @@ class FailureDetectorTest {
         assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
     }
 
-    private static void othersAreAhead(Scene y, Duration time) {
+    private static void xIsAhead(Scene y, Duration time, NodeName... heardByX) {
         for (long passed = 0; passed < time.toMillis(); passed += 100) {
             y.passes(100).hears(X, y.twoWay(20)).hears(X,
-                    new Message.Answer(Scene.ONE, y.nanos(), Standing.MEMBER, 20, 0, List.of()));
+                    new Message.Answer(Scene.ONE, y.nanos(), Standing.MEMBER, 20, 0, List.of(heardByX)));
         }
     }
 
@@ -151,14 +151,45 @@ class FailureDetectorTest {
     void aMemberFindsItsOwnLogStalledAndCountsNoTimeWithoutAMajority() {
         var y = followingX(Y);
 
-        othersAreAhead(y, Duration.ofSeconds(1));
+        xIsAhead(y, Duration.ofSeconds(1), X, Y, Z);
         y.passes(StallPhase.OWN_LIMIT.toMillis());
-        othersAreAhead(y, StallPhase.OWN_LIMIT.minusSeconds(1));
+        xIsAhead(y, StallPhase.OWN_LIMIT.minusSeconds(1), X, Y, Z);
         assertThat(y.told(MembershipEvent.NodeStalled.class)).isEmpty();
-        othersAreAhead(y, Duration.ofSeconds(2));
+        xIsAhead(y, Duration.ofSeconds(2), X, Y, Z);
 
         assertThat(y.told(MembershipEvent.NodeStalled.class)).extracting(MembershipEvent.NodeStalled::node)
                 .containsExactly(Y);
+    }
+
+    @Test
+    void aMemberStaysIfTheVoterAheadOfItHasNoMajorityWithoutIt() {
+        var y = followingX(Y);
+
+        xIsAhead(y, StallPhase.OWN_LIMIT.plusSeconds(1), X, Y);
+
+        assertThat(y.told(MembershipEvent.NodeStalled.class)).isEmpty();
+    }
+
+    @Test
+    void aReplicaThatIsClosedAndOpenedGainsNoTime() {
+        var y = followingX(Y);
+
+        xIsAhead(y, StallPhase.OWN_LIMIT.minusSeconds(1), X, Y, Z);
+        y.on(new HeartbeatEvent.LeadershipKnown(new Leadership.NoLeader()));
+        xIsAhead(y, Duration.ofSeconds(2), X, Y, Z);
+
+        assertThat(y.told(MembershipEvent.NodeStalled.class)).hasSize(1);
+    }
+
+    @Test
+    void aVoterWithoutALeaderIsAheadOfNobody() {
+        var y = followingX(Y).forget();
+
+        y.hears(Z, y.twoWay(1)).on(new HeartbeatEvent.LeadershipKnown(new Leadership.NoLeader()))
+                .hears(Z, y.twoWay(1));
+
+        assertThat(y.sent(Z, Message.Answer.class)).extracting(Message.Answer::appliedIndex)
+                .containsExactly(6L, -1L);
     }
 
     @Test

@@ -1,0 +1,13 @@
+package org.quorate.membership.ratis;
+
+/** Why a replica has stopped working by itself. It must be closed, whatever the reason. */
+sealed interface Breakdown {
+
+    String why();
+
+    /** An entry could not be stored. */
+    record WriteFailed(String why) implements Breakdown {}
+
+    /** Ratis has closed the replica. It gives no reason, and does so on a full disk too. */
+    record ClosedItself(String why) implements Breakdown {}
+}
