@@ -7,14 +7,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.quorate.api.ApiServer;
+import org.quorate.api.DetectionAdvice;
 import org.quorate.api.Punctuality;
 import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
@@ -223,11 +224,12 @@ final class Daemon implements AutoCloseable {
 
     private List<String> findings() {
         var state = replicated.current();
-        return Stream.concat(control.keys().findings().stream(), machine
-                .findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(),
-                        replicated.ages().steady())
-                .stream())
-                .toList();
+        var found = new ArrayList<>(control.keys().findings());
+        found.addAll(machine.findings(state, state.voters().or(places.atSetUp(), Instant.now()).all(),
+                replicated.ages().steady()));
+        DetectionAdvice.of(membership.vitals().hiccups(), Owners.timings(state.configuration()))
+                .ifPresent(found::add);
+        return found;
     }
 
     private JoinGate joinGate() {

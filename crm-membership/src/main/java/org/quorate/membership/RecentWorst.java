@@ -1,27 +1,35 @@
 package org.quorate.membership;
 
+import java.time.Duration;
+
 /**
- * The maximum over the last minute, in buckets of ten seconds. Timestamps must not decrease. Allows one
+ * The maximum over a recent time, or up to a sixth longer. Timestamps must not decrease. Allows one
  * writer and many readers; a reader may miss a concurrent write.
  */
 public final class RecentWorst {
 
-    private static final long BUCKET_NANOS = 10_000_000_000L;
     private static final int BUCKETS = 7;
 
     /** Published through one reference, so that a reader sees a consistent value. */
     @SuppressWarnings("ArrayRecordComponent") // written once, never compared
     private record Worst(long[] values, long newest) {}
 
+    private final long bucketNanos;
     private volatile Worst worst;
 
-    /** @param now nanoseconds of any monotonic clock */
+    /** Remembers the last minute. */
     public RecentWorst(long now) {
-        worst = new Worst(new long[BUCKETS], now / BUCKET_NANOS);
+        this(Duration.ofMinutes(1), now);
+    }
+
+    /** @param now nanoseconds of any monotonic clock */
+    public RecentWorst(Duration memory, long now) {
+        bucketNanos = memory.toNanos() / (BUCKETS - 1);
+        worst = new Worst(new long[BUCKETS], now / bucketNanos);
     }
 
     public void add(long value, long now) {
-        long bucket = now / BUCKET_NANOS;
+        long bucket = now / bucketNanos;
         var before = worst;
         if (bucket == before.newest() && value <= before.values()[at(bucket)]) {
             return;
@@ -36,7 +44,7 @@ public final class RecentWorst {
 
     /** Returns the maximum, or zero if no value was added. */
     public long of(long now) {
-        long bucket = now / BUCKET_NANOS;
+        long bucket = now / bucketNanos;
         var known = worst;
         long highest = 0;
         for (long back = 0; back < BUCKETS; back++) {

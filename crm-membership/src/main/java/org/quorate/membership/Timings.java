@@ -78,6 +78,11 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
         return part(failureDetection, 1, 5);
     }
 
+    /** How late a renewal may be answered before the lease ends. */
+    public Duration toleratedDelay() {
+        return lease.minus(heartbeatPeriod());
+    }
+
     /**
      * How long a majority must miss the leader before another voter stands. Such a leader has lost its lease
      * and accepts no entries. It is still declared lost only after D.

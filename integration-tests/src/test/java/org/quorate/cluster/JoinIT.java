@@ -116,7 +116,7 @@ class JoinIT {
 
         assertThat(must("n1", "crm cluster health")).containsPattern("node arb: /var/lib/quorate has \\d+ "
                 + "MiB free")
-                .doesNotContain("node n2:");
+                .doesNotContainPattern("node n2: (?!its lease was renewed)");
     }
 
     @Test

@@ -251,6 +251,7 @@ public final class Heartbeats implements AutoCloseable {
     /** Drops all heartbeats for that long, for a drill. Thread-safe. */
     public void mute(Duration length) {
         links.mute(length);
+        recorder.muted();
     }
 
     /** Why the other nodes reject this one permanently, if they do. Thread-safe. */
@@ -284,7 +285,7 @@ public final class Heartbeats implements AutoCloseable {
         received++;
         long now = clock.nanos();
         transport.open(link, source, datagram, now).ifPresent(verified -> {
-            recorder.heard(verified.from(), now);
+            recorder.heard(verified.from(), verified.message(), now);
             if (absences.endedBy(verified.from(), timings().lease(), now)) {
                 Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
             }
@@ -338,7 +339,7 @@ public final class Heartbeats implements AutoCloseable {
                 transport.send(to, message,
                         message instanceof Message.Reply ? link : SecureTransport.EVERY_LINK);
             case HeartbeatEffect.Tell(var event) -> {
-                recorder.told(event, timings().lease(), clock.nanos());
+                recorder.told(event, timings(), clock.nanos());
                 listener.accept(event);
             }
             case HeartbeatEffect.StandForElection(var leader, var term) ->

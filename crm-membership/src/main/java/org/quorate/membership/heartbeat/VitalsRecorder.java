@@ -11,7 +11,9 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
 import org.quorate.membership.ThreadPriority;
+import org.quorate.membership.Timings;
 import org.quorate.membership.Vitals;
+import org.quorate.membership.lease.Message;
 
 /** Collects the {@link Vitals}. Only the heartbeat thread writes; any thread may read. */
 final class VitalsRecorder {
@@ -22,6 +24,7 @@ final class VitalsRecorder {
     private final RecentWorst lateness;
     /** How much of the lease had elapsed when it was extended. */
     private final RecentWorst leaseUsed;
+    private final HiccupRecorder hiccups;
     private long leaseUntil = NOT_HELD;
     private Leadership leader = new Leadership.NoLeader();
     private volatile ThreadPriority urgency = ThreadPriority.NONE;
@@ -33,6 +36,7 @@ final class VitalsRecorder {
     VitalsRecorder(long now) {
         lateness = new RecentWorst(now);
         leaseUsed = new RecentWorst(now);
+        hiccups = new HiccupRecorder(now);
     }
 
     void runsWith(ThreadPriority given) {
@@ -41,9 +45,18 @@ final class VitalsRecorder {
 
     void woke(long wantedAt, long now) {
         lateness.add(Math.max(0, now - wantedAt), now);
+        hiccups.woke(wantedAt, now);
     }
 
-    void heard(NodeName node, long now) {
+    /** The next silence is a drill. Thread-safe. */
+    void muted() {
+        hiccups.excuse();
+    }
+
+    void heard(NodeName node, Message message, long now) {
+        if (message instanceof Message.Answer answer) {
+            hiccups.answered(answer.standing(), leaseUntil != NOT_HELD);
+        }
         var before = heard.get(node);
         var gap = before == null ? new RecentWorst(now) : before.gap();
         if (before != null) {
@@ -52,8 +65,9 @@ final class VitalsRecorder {
         heard.put(node, new Heard(now, gap));
     }
 
-    /** @param lease the current L */
-    void told(MembershipEvent event, Duration lease, long now) {
+    void told(MembershipEvent event, Timings timings, long now) {
+        hiccups.told(event, timings, now);
+        var lease = timings.lease();
         switch (event) {
             case MembershipEvent.LeaseHeld(_, var until, _) -> {
                 if (leaseUntil != NOT_HELD) {
@@ -85,6 +99,6 @@ final class VitalsRecorder {
         heard.forEach((node, known) -> gaps.put(node, Duration.ofNanos(known.gap().of(now))));
         return new Vitals(urgency, Duration.ofNanos(lateness.of(now)),
                 Duration.ofNanos(Math.max(0, lease.toNanos() - leaseUsed.of(now))), gaps, leasesEnded.get(),
-                leaderChanges.get());
+                leaderChanges.get(), hiccups.hiccups(now));
     }
 }
