@@ -120,7 +120,7 @@ final class ResourceStatusLines {
     private static void failures(NodeName node, ResourceOnNode known, List<Troubles.Failure> failed) {
         var keys = new TreeSet<>(known.failures().keySet());
         known.operations().forEach((key, result) -> {
-            if (hasFailed(key, result) && Refusals.ofProbe(known).isEmpty()) {
+            if (hasFailed(key, result, known.activity()) && Refusals.ofProbe(known).isEmpty()) {
                 keys.add(key);
             }
         });
@@ -135,7 +135,11 @@ final class ResourceStatusLines {
         }
     }
 
-    private static boolean hasFailed(String key, OpRecord result) {
+    /** A resource that was found paused has failed only if its node does not get it back. */
+    private static boolean hasFailed(String key, OpRecord result, Activity activity) {
+        if (result.status() == OpRecord.Status.PAUSED) {
+            return activity instanceof Activity.Failing;
+        }
         boolean isNoFailure = result.status() == OpRecord.Status.DONE
                 && (result.exit() == 0 || result.exit() == 8
                         || (key.equals(PROBE) && result.exit() == NOT_RUNNING));
