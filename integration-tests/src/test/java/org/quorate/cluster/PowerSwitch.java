@@ -65,8 +65,12 @@ public final class PowerSwitch implements AutoCloseable {
             mount --bind /run/sbin /usr/sbin
             """;
 
-    /** A node's power was off at that {@link System#nanoTime()}. */
-    public record Shot(String node, long nanos) {}
+    /**
+     * A node's power was off at that {@link System#nanoTime()}.
+     *
+     * @param begunNanos before the first of its processes was killed; thousands take seconds to end
+     */
+    public record Shot(String node, long begunNanos, long nanos) {}
 
     private final Lab lab;
     private final List<String> asked = new CopyOnWriteArrayList<>();
@@ -177,10 +181,11 @@ public final class PowerSwitch implements AutoCloseable {
             return target.isAlive() ? 0 : 2;
         }
         if (!action.equals("on")) {
+            long begun = System.nanoTime();
             if (target.isAlive()) {
                 target.kill9();
             }
-            shots.add(new Shot(target.name(), System.nanoTime()));
+            shots.add(new Shot(target.name(), begun, System.nanoTime()));
         }
         if (!action.equals("off") && !target.isAlive()) {
             target.revive();

@@ -131,9 +131,8 @@ final class NoHarmJudge {
                 .anyMatch(
                         struck -> struck.blow().kind().cutsPower() && life.from() <= struck.certainly().from()
                                 && struck.possibly().from() <= life.until() + GONE)
-                // The device reports a shot when the last of the node's processes is gone.
                 || seen.shots().stream().anyMatch(shot -> shot.node().equals(node) && life.from() <= shot.at()
-                        && shot.at() <= life.until() + 2 * GONE);
+                        && shot.at() <= life.until() + GONE);
     }
 
     private static boolean endsIn(Running run, List<Period> troubles) {

@@ -32,7 +32,7 @@ record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period ch
      */
     record Struck(Blow blow, Period possibly, Period certainly) {}
 
-    /** The fence device has turned a node off. */
+    /** The fence device has begun to turn a node off. */
     record Shot(String node, long at) {}
 
     /** @param ended {@link #NEVER} if the daemon still runs, or lost its power */

@@ -212,7 +212,7 @@ final class StormCluster implements AutoCloseable {
     }
 
     List<RoundRecord.Shot> shots() {
-        return power.shots().stream().map(shot -> new RoundRecord.Shot(shot.node(), shot.nanos() / 1000))
+        return power.shots().stream().map(shot -> new RoundRecord.Shot(shot.node(), shot.begunNanos() / 1000))
                 .toList();
     }
 
