@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.Observers;
 
@@ -32,8 +33,10 @@ sealed interface Verdict {
             return new Waits(
                     "this node has left or was restarted, so " + peer + " may have gone on without it");
         }
-        if (log.states().stream().anyMatch(state -> Shots.isShielded(state, peer, now))) {
-            return new Waits(peer + " is not fenced during maintenance, or while it has unmanaged resources");
+        var truce = log.states().stream().flatMap(state -> Truce.reason(state, self, peer, now).stream())
+                .findFirst();
+        if (truce.isPresent()) {
+            return new Waits(truce.get());
         }
         var ways = Shots.at(log.last(), self, peer, now);
         if (ways.isEmpty()) {

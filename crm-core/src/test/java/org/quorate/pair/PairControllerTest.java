@@ -98,6 +98,40 @@ class PairControllerTest {
         assertThat(silenceUntilItCloses()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"n1, maintenance, n1 fences nobody", "n2, maintenance, n2 is not fenced",
+            "n1, standby, n1 fences nobody"})
+    void theNodeDoesNotShootWith(String node, String attribute, String why) {
+        story.apply(story.edit(new ConfigurationEdit.SetNodeAttribute(new NodeName(node), attribute, "on")));
+
+        assertThat(silenceUntilItCloses()).isEmpty();
+        assertThat(state.waiting()).startsWith(why);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, is-managed, false", "n1, maintenance, true", "n2, is-managed, false"})
+    void nobodyShootsWhileAResourceIsLeftAloneOn(String node, String meta, String value) {
+        story.started(node, 1, "db");
+        story.apply(story.edit(new ConfigurationEdit.SetMeta(Story.r("db"), meta, value)));
+
+        assertThat(silenceUntilItCloses()).isEmpty();
+    }
+
+    @Test
+    void aMaintenanceThatOnlyThePeerMayHaveAppliedCountsToo() {
+        silenceUntilItCloses();
+
+        assertThat(step(closed(story.edit(new ConfigurationEdit.SetNodeAttribute(N1, "maintenance", "on")))))
+                .contains(new PairEffect.Reopen()).noneMatch(PairEffect.Shoot.class::isInstance);
+    }
+
+    @Test
+    void aPeerInStandbyIsShot() {
+        story.apply(story.edit(new ConfigurationEdit.SetNodeAttribute(N2, "standby", "on")));
+
+        assertThat(silenceUntilItCloses()).isPresent();
+    }
+
     @Test
     void theTimesBeginAgainWhenTheObserverAnswers() {
         story.configure(

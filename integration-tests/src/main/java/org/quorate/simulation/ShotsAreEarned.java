@@ -1,10 +1,15 @@
 package org.quorate.simulation;
 
+import java.util.List;
 import org.quorate.model.Configuration;
 import org.quorate.model.OptionCatalog;
 import org.quorate.state.Owners;
+import org.quorate.state.PossibleOwner;
 
-/** A node of a pair shoots only after the grace without a lease, and never in maintenance. */
+/**
+ * A node of a pair shoots only after the grace without a lease. It never does in standby, in maintenance, or
+ * while either node owns something unmanaged.
+ */
 final class ShotsAreEarned implements Invariant {
 
     @Override
@@ -17,6 +22,15 @@ final class ShotsAreEarned implements Invariant {
                 () -> machine + " shoots " + target + ", and had a lease until " + leaseEnd / 1e9);
         require(!OptionCatalog.isOn(configuration, "maintenance-mode"),
                 () -> machine + " shoots " + target + " in maintenance-mode");
+        require(configuration.node(machine.name())
+                .filter(node -> "on".equals(node.attributes().values().get("standby"))).isEmpty(),
+                () -> machine + " is in standby, and shoots " + target);
+        machine.world().log().newest().resources()
+                .forEach((id, status) -> require(
+                        status.owners().stream().map(PossibleOwner::node)
+                                .noneMatch(List.of(machine.name(), target.name())::contains)
+                                || !Promise.isUnmanaged(configuration, id),
+                        () -> machine + " shoots " + target + " while " + id + " is unmanaged"));
     }
 
     /** A lagging node has the lease of an older failure-detection, and shoots by that of its whole log. */

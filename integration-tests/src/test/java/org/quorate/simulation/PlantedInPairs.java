@@ -1,12 +1,17 @@
 package org.quorate.simulation;
 
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.model.ConfigurationEdit;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
 import org.quorate.pair.Sight;
+import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Terms;
@@ -51,6 +56,21 @@ final class PlantedInPairs {
         @Override
         public Sight seen(Site by, Sight sight) {
             return with(sight, sight.state(), true);
+        }
+    }
+
+    /** A node shoots although it is in standby, or has an unmanaged resource. */
+    static final class NoTruce extends Seams {
+
+        @Override
+        public Sight seen(Site by, Sight sight) {
+            var state = sight.state();
+            var edit = new Command.EditConfiguration("planted", Instant.EPOCH, new Origin("", "", ""), "", -1,
+                    List.of(new ConfigurationEdit.SetNodeAttribute(by.name(), "standby", "off"),
+                            new ConfigurationEdit.SetMeta(SimulatedCib.DB, "is-managed", "true")));
+            return with(sight,
+                    state.withCib(Apply.apply(state, state.position().index() + 1, edit).state().cib()),
+                    sight.hasJoined());
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.decision.StopgapPlan;
 import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.QuorumLoss;
@@ -69,7 +70,7 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
         }
         var shots = Shots.at(state, self, peer.get(), now).stream()
                 .filter(shot -> rehearsal.works(shot.name(), peer.get())).toList();
-        if (shots.isEmpty() || Shots.isShielded(state, peer.get(), now)) {
+        if (shots.isEmpty() || Truce.reason(state, self, peer.get(), now).isPresent()) {
             return false;
         }
         var device = shots.getFirst().name();

@@ -3,6 +3,7 @@ package org.quorate.decision.rehearsal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.quorate.decision.Explain;
 import org.quorate.decision.Explanation;
 import org.quorate.decision.Scheduler;
 import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -105,7 +107,7 @@ public final class Survival {
         boolean isSplit = heard.isEmpty() && alive.size() > voters / 2;
         var left = !heard.isEmpty()
                 ? heard
-                : isSplit && Pairs.isPair(state) ? List.of(firstToShoot(alive)) : alive;
+                : isSplit && Pairs.isPair(state) ? afterRace(alive, losses) : alive;
         var lost = new TreeSet<>(members());
         lost.removeAll(left);
         return new Damage(lost,
@@ -117,11 +119,24 @@ public final class Survival {
                 isSplit && left.size() > 1);
     }
 
-    private NodeName firstToShoot(List<NodeName> pair) {
-        return Shots.silenceNeeded(state, pair.getFirst(), pair.getLast(), now)
-                .compareTo(Shots.silenceNeeded(state, pair.getLast(), pair.getFirst(), now)) <= 0
-                        ? pair.getFirst()
-                        : pair.getLast();
+    /** What is left of a pair whose link is cut: the node that shoots first, or both if neither does. */
+    private List<NodeName> afterRace(List<NodeName> pair, List<Loss> losses) {
+        return pair.stream().filter(node -> shoots(node, losses))
+                .min(Comparator.comparing(node -> Shots.silenceNeeded(state, node,
+                        Pairs.peer(state, node).orElseThrow(), now)))
+                .map(List::of).orElse(pair);
+    }
+
+    private boolean shoots(NodeName node, List<Loss> losses) {
+        return Pairs.peer(state, node).filter(peer -> Truce.reason(state, node, peer, now).isEmpty())
+                .stream().flatMap(peer -> Shots.at(state, node, peer, now).stream())
+                .anyMatch(shot -> shot.off().devices().stream()
+                        .noneMatch(device -> losses.contains(new Loss.Device(new ResourceId(device.id())))));
+    }
+
+    private String whyNotAlone(NodeName lost) {
+        return Pairs.peer(state, lost).flatMap(survivor -> Truce.reason(state, survivor, lost, now))
+                .orElse("the other node cannot be fenced");
     }
 
     private List<Fate> play(Damage damage) {
@@ -141,7 +156,7 @@ public final class Survival {
                 service -> !suppositions.lacksQuorum()
                         ? why(rehearsal, service)
                         : Pairs.isPair(state) && damage.lost().size() == 1
-                                ? "the other node cannot be fenced"
+                                ? whyNotAlone(damage.lost().first())
                                 : "no quorum");
     }
 
