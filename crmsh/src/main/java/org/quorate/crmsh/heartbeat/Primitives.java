@@ -28,13 +28,13 @@ final class Primitives {
     private static final String SCRIPT_FALL = "3";
 
     private final AgentKnowledge agents;
-    private final boolean hasSystemd;
+    private final MachineFacts machine;
     private final FreeIds ids = new FreeIds();
     private final List<Problem> leftOut = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
     Primitives(AgentKnowledge agents, MachineFacts machine) {
-        this.hasSystemd = !(machine.look("/run/systemd/system") instanceof MachineFacts.Look.Missing);
+        this.machine = machine;
         this.agents = agents;
     }
 
@@ -95,6 +95,16 @@ final class Primitives {
     }
 
     /**
+     * A unit that systemd has only generated from the init script does not count. It never asks the script's
+     * {@code status}, and stays active whatever becomes of the service.
+     */
+    private boolean mayHaveUnit(String script) {
+        return !(machine.look("/run/systemd/system") instanceof MachineFacts.Look.Missing) && !(machine
+                .look("/run/systemd/generator.late/" + script
+                        + ".service") instanceof MachineFacts.Look.Found);
+    }
+
+    /**
      * Searches resource.d and then the init scripts, as Heartbeat does. A service that systemd runs uses
      * its unit. The class {@code heartbeat} reads the text of {@code status}, like Heartbeat.
      */
@@ -106,9 +116,9 @@ final class Primitives {
         }
         var installed = Set.copyOf(agents.agents());
         var unit = AgentName.parse("systemd:" + item.script());
-        // The heartbeat class also lists init scripts. Where systemd runs, they only forward to their unit.
+        // The heartbeat class also lists init scripts. One that has a unit only forwards to that.
         boolean isOwnScript = installed.contains(name.get())
-                && (!hasSystemd
+                && (!mayHaveUnit(item.script())
                         || AgentName.parse("lsb:" + item.script()).filter(installed::contains).isEmpty());
         if (item.arguments().isEmpty() && !isOwnScript && unit.filter(installed::contains).isPresent()) {
             return Optional.of(ofScript(item, unit.get(), new TreeMap<>()));

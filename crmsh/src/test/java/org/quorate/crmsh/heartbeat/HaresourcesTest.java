@@ -3,6 +3,7 @@ package org.quorate.crmsh.heartbeat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,9 +119,8 @@ class HaresourcesTest {
                 .startsWith("haresources, line 1: there is no script 'lost' on this node");
     }
 
-    @Test
-    void prefersTheInitScriptWhereNoSystemdRuns() {
-        var withoutFiles = new MachineFacts() {
+    private static MachineFacts withFiles(String... paths) {
+        return new MachineFacts() {
 
             @Override
             public List<Interface> interfaces() {
@@ -129,13 +129,29 @@ class HaresourcesTest {
 
             @Override
             public Look look(String path) {
-                return new Look.Missing(List.of());
+                return List.of(paths).contains(path)
+                        ? new Look.Found(Optional.empty())
+                        : new Look.Missing(List.of());
             }
         };
+    }
 
+    @Test
+    void prefersTheInitScriptToAUnitThatIsOnlyGeneratedFromIt() {
+        var imported = Haresources.read(new SavedText("haresources", "n1 mysqld Endpoint"),
+                new SavedText("ha.cf", ""),
+                KnownAgents.of("systemd:mysqld", "lsb:mysqld", "heartbeat:mysqld", "systemd:Endpoint",
+                        "lsb:Endpoint", "heartbeat:Endpoint"),
+                withFiles("/run/systemd/system", "/run/systemd/generator.late/Endpoint.service"));
+
+        assertThat(text(imported)).contains("systemd:mysqld", "heartbeat:Endpoint");
+    }
+
+    @Test
+    void prefersTheInitScriptWhereNoSystemdRuns() {
         var imported = Haresources.read(new SavedText("haresources", "n1 drbddisk::r0 mysqld"),
                 new SavedText("ha.cf", ""),
-                KnownAgents.of("systemd:mysqld", "lsb:mysqld", "heartbeat:mysqld"), withoutFiles);
+                KnownAgents.of("systemd:mysqld", "lsb:mysqld", "heartbeat:mysqld"), withFiles());
 
         assertThat(text(imported)).contains("heartbeat:mysqld");
         assertThat(said(imported.leftOut()).getFirst()).contains("'r0'", "add a fence device or a watchdog");
