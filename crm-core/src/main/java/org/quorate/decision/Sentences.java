@@ -54,8 +54,10 @@ public final class Sentences {
                     + ", even with stickiness";
             case NO_NODE -> noNode();
             case UNKNOWN_STATE -> unknown();
-            case TOO_MANY -> "it runs on more nodes than it may"
-                    + (facts.containsKey("nodes") ? ": " + of("nodes") : "");
+            case TOO_MANY -> facts.containsKey("stays")
+                    ? "it ran twice and stays on " + of("stays") + ", where it claims its clients again"
+                    : "it runs on more nodes than it may"
+                            + (facts.containsKey("nodes") ? ": " + of("nodes") : "");
             case REMOVED -> facts.containsKey("operation")
                     ? "operation " + operation() + " is no longer configured"
                     : of("resource") + " is no longer configured";

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.cib.Element;
+import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.RefusedProbes;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
@@ -66,7 +67,8 @@ public final class ImplicitLocations {
     /**
      * Gives stickiness to each copy of a resource that is active on several nodes and may keep one of them.
      * Policy gives it none, and would stop all copies for the smallest gain. An opt-in cluster is left out,
-     * because a location would admit the node there.
+     * because a location would admit the node there. So is a copy that was found second: the first is that of
+     * the former owner.
      */
     private static List<Element> copies(Situation situation, ResourceView resource) {
         var stickiness = resource.options().stickiness();
@@ -76,6 +78,7 @@ public final class ImplicitLocations {
             return List.of();
         }
         return resource.history().activeNodes().stream()
+                .filter(node -> resource.history().on(node).filter(Observed::isFoundSecond).isEmpty())
                 .map(node -> location(STAY + node + "#", resource.id(), node, stickiness)).toList();
     }
 

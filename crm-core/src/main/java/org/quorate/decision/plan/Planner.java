@@ -141,7 +141,9 @@ public final class Planner {
         var cluster = Policy.read(PlanCib.of(situation, told), now);
         Plan plan = Policy.decide(cluster);
         var steps = Steps.of(situation, plan,
-                inFlight.stream().filter(action -> !counted.contains(action.id())).toList());
+                inFlight.stream().filter(action -> !counted.contains(action.id())).toList(),
+                SparedDependents.of(situation, plan,
+                        other -> Policy.decide(Policy.read(PlanCib.of(other, told), now))));
         return new Round(situation, fencing, cluster, steps,
                 ClaimCheck.of(situation, fencing, steps.drafts()));
     }
@@ -267,8 +269,11 @@ public final class Planner {
         drafts.addAll(Recovery.leftovers(look.situation(), drafts));
         var owed = OwedNotifications.of(look.situation(), drafts, look.steps());
         drafts.addAll(owed.drafts());
+        var reclaims = Reclaims.of(look.situation(), drafts);
+        drafts.addAll(reclaims.drafts());
         var edges = Order.of(look.situation(), ties, drafts, look.steps(), look.claims().fences());
         edges.addAll(owed.edges());
+        edges.addAll(reclaims.edges());
         if (!left.isEmpty()) {
             left.forEach(denial -> denied.add(new Denied(denial.claim().resource(), denial.reasons(), true)));
             drafts.removeAll(ClaimCheck.without(left, edges));

@@ -46,6 +46,7 @@ final class Steps {
     private static final BitSet NOTHING = new BitSet();
 
     private final Situation situation;
+    private final Set<String> spared;
     private final Map<Work, Action> inFlight = new HashMap<>();
     private final Map<Integer, Draft> drafts = new LinkedHashMap<>();
     private final List<Edge> edges = new ArrayList<>();
@@ -59,14 +60,18 @@ final class Steps {
     /** The resources whose start the plan replaces with a live migration. */
     private final Set<String> migrating = new HashSet<>();
 
-    private Steps(Situation situation, List<Action> inFlight) {
+    private Steps(Situation situation, List<Action> inFlight, Set<String> spared) {
+        this.spared = spared;
         this.situation = situation;
         inFlight.forEach(action -> this.inFlight.put(shape(action.work()), action));
     }
 
-    /** @param inFlight the actions in flight that the plan does not count as done */
-    static Steps of(Situation situation, Plan plan, List<Action> inFlight) {
-        var steps = new Steps(situation, inFlight);
+    /**
+     * @param inFlight the actions in flight that the plan does not count as done
+     * @param spared the resources whose restart is left out
+     */
+    static Steps of(Situation situation, Plan plan, List<Action> inFlight, Set<String> spared) {
+        var steps = new Steps(situation, inFlight, spared);
         plan.steps().stream().filter(step -> step.what().task().equals("migrate_from"))
                 .forEach(step -> steps.migrating.add(step.what().resource()));
         var behind = new HashMap<Integer, SequencedSet<Draft>>();
@@ -194,7 +199,8 @@ final class Steps {
         var node = !NodeName.isValid(what.node()) || (what.isPseudo() && !isSkippedStart(step))
                 ? Optional.<NodeView>empty()
                 : situation.node(new NodeName(what.node()));
-        if (node.isEmpty() || !ResourceId.isKnown(what.resource())) {
+        if (node.isEmpty() || !ResourceId.isKnown(what.resource())
+                || (spared.contains(what.resource()) && !Set.of("monitor", "cancel").contains(what.task()))) {
             return Optional.empty();
         }
         var resource = new ResourceId(what.resource());

@@ -6,16 +6,21 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.rules.ResourceOptions.MultipleActive;
 import org.quorate.rules.ResourceOptions.Recovery;
 import org.quorate.state.Action;
 import org.quorate.state.Activity;
+import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Failures;
+import org.quorate.state.OpRecord;
 import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Work;
@@ -52,13 +57,32 @@ final class Observation {
         var onNodes = new TreeMap<NodeName, Observed>();
         for (var node : members) {
             var running = inFlight.getOrDefault(resource, Map.of()).getOrDefault(node, List.of());
-            onNodes.put(node, stillFailing(resource, node, observe(status.on(node), running, recovery)));
+            var known = status.on(node);
+            var activity = isHealthySecond(resource, known, recovery)
+                    ? new Activity.Active(Role.STARTED)
+                    : known.activity();
+            onNodes.put(node, stillFailing(resource, node, observe(known, activity, running, recovery)));
         }
         return new History(resource, status, onNodes);
     }
 
-    private Observed observe(ResourceOnNode known, List<Action> running, Recovery recovery) {
-        var activity = known.activity();
+    /**
+     * The log marks an instance as failing if its probe finds it running beside another owner. For an
+     * at-least-one resource that is no failure, and either instance may stay.
+     */
+    private boolean isHealthySecond(ResourceId resource, ResourceOnNode known, Recovery recovery) {
+        if (!known.activity().equals(Observed.FAILED_AT_PROBE)) {
+            return false;
+        }
+        var probe = known.operations().get(Observed.FAILED_AT_PROBE.key());
+        return probe != null && probe.status() == OpRecord.Status.DONE
+                && Set.of(ExitCode.OK, ExitCode.DEGRADED).contains(ExitCode.of(probe.exit()))
+                && recovery.multipleActive() == MultipleActive.STOP_UNEXPECTED
+                && !Claims.isExclusive(state, resource) && state.configuration().cloneOf(resource).isEmpty();
+    }
+
+    private Observed observe(ResourceOnNode known, Activity found, List<Action> running, Recovery recovery) {
+        var activity = found;
         var monitors = new TreeSet<String>();
         known.operations().keySet().stream().filter(Observation::isRecurring).forEach(monitors::add);
         for (var action : running) {

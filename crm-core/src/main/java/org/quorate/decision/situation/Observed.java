@@ -21,6 +21,8 @@ import org.quorate.state.ResourceOnNode;
 public record Observed(ResourceOnNode known, Activity activity, List<Action> inFlight,
         SortedMap<String, Failures> failures, Set<String> monitors) {
 
+    static final Activity.Failing FAILED_AT_PROBE = new Activity.Failing(Role.STARTED, "monitor_0");
+
     public Observed {
         inFlight = List.copyOf(inFlight);
         monitors = Set.copyOf(monitors);
@@ -28,6 +30,11 @@ public record Observed(ResourceOnNode known, Activity activity, List<Action> inF
 
     Observed withFailures(SortedMap<String, Failures> changed) {
         return new Observed(known, activity, inFlight, changed, monitors);
+    }
+
+    /** Whether it was found healthy while another node owned it, and the log has no start of it since. */
+    public boolean isFoundSecond() {
+        return activity instanceof Activity.Active && known.activity().equals(FAILED_AT_PROBE);
     }
 
     public boolean isUnknown() {
