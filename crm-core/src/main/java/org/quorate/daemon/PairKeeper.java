@@ -18,7 +18,7 @@ import org.quorate.agent.FenceOutcome;
 import org.quorate.codec.CommandCodec;
 import org.quorate.daemon.alerts.Alerts;
 import org.quorate.membership.LocalReplica;
-import org.quorate.membership.Membership;
+import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.heartbeat.RealTime;
 import org.quorate.membership.setup.Advice;
 import org.quorate.node.NodeEvent;
@@ -46,7 +46,7 @@ final class PairKeeper implements AutoCloseable {
 
     private final QuorumLossRecord.Self self;
     private final Parts parts;
-    private final Membership membership;
+    private final MembershipAssembly membership;
     private final EventThread<PairEvent> thread;
     private final AtomicBoolean lookWaits = new AtomicBoolean();
     private final Queue<CompletableFuture<ForcedQuorum>> forcing = new ConcurrentLinkedQueue<>();
@@ -54,7 +54,7 @@ final class PairKeeper implements AutoCloseable {
     private Runnable holdFire = () -> {};
 
     /** The parts of the daemon that it uses. */
-    record Parts(ReplicatedState replicated, Membership membership, VoterAddresses places,
+    record Parts(ReplicatedState replicated, MembershipAssembly membership, VoterAddresses places,
             AttributeKeeper attributes, Effects effects, JoinRecord joins, Inbox node, Alerts alerts) {}
 
     PairKeeper(QuorumLossRecord.Self self, Parts parts) {
@@ -96,6 +96,12 @@ final class PairKeeper implements AutoCloseable {
         var notes = new ArrayList<String>();
         membership.replica().rivals()
                 .forEach(rival -> notes.add(Advice.rival(rival) + ". " + Advice.ONE_OF_TWO));
+        var voters = parts.replicated().current().voters();
+        membership.stalePeers().forEach((node, why) -> {
+            if (voters.allow(node) || voters.awaited(node).isPresent()) {
+                notes.add("node " + node + " says: " + why);
+            }
+        });
         var waiting = state.waiting();
         if (!waiting.isEmpty() && !membership.lease().isHeld(membership.clock().nanos())) {
             notes.add("this node does not go on alone yet: " + waiting);

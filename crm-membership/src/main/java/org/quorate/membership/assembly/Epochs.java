@@ -3,6 +3,7 @@ package org.quorate.membership.assembly;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -13,6 +14,8 @@ import org.quorate.membership.LocalReplica;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.heartbeat.Kinships;
+import org.quorate.membership.heartbeat.ReplicaProgress;
+import org.quorate.membership.heartbeat.SoleVoter;
 import org.quorate.membership.ratis.ReopeningLog;
 import org.quorate.membership.ratis.WarrantFile;
 
@@ -28,14 +31,21 @@ final class Epochs implements LocalReplica {
     /** How long a rival counts after it was last heard. It sends at least every 12 s. */
     private static final Duration RIVAL_MEMORY = Duration.ofSeconds(30);
 
+    private final NodeName self;
     private final BootClock clock;
+    private final ReplicaProgress progress;
     private final long startedAt;
-    private final Kinships kinships = new Kinships(this::lineage);
+    private final Kinships kinships = new Kinships(this::lineage, this::alone);
     private final AtomicReference<Standings> standings;
     private volatile Optional<WarrantFile> warrant;
     private volatile @Nullable ReopeningLog log;
+    /** The first applied index that was seen at or after the command of the newest warrant. */
+    private volatile long epochBegunBy = -1;
 
-    Epochs(BootClock clock, Standings atSetUp, Optional<WarrantFile> warrant) {
+    Epochs(NodeName self, BootClock clock, Standings atSetUp, Optional<WarrantFile> warrant,
+            ReplicaProgress progress) {
+        this.self = self;
+        this.progress = progress;
         this.clock = clock;
         this.warrant = warrant;
         startedAt = clock.nanos();
@@ -44,6 +54,9 @@ final class Epochs implements LocalReplica {
 
     void connect(ReopeningLog started) {
         log = started;
+        if (kinships.isAlone()) {
+            progress.recallEvidence();
+        }
     }
 
     Kinships kinships() {
@@ -52,6 +65,10 @@ final class Epochs implements LocalReplica {
 
     void follow(Standings newer) {
         standings.updateAndGet(known -> newer.appliedIndex() < known.appliedIndex() ? known : newer);
+        if (warrant.filter(own -> own.isPendingAt(epochBegunBy) && !own.isPendingAt(newer.appliedIndex()))
+                .isPresent()) {
+            epochBegunBy = newer.appliedIndex();
+        }
     }
 
     Lineage lineage() {
@@ -60,6 +77,18 @@ final class Epochs implements LocalReplica {
         return own.isPresent() && own.get().isPendingAt(known.appliedIndex())
                 ? new Lineage(own.get().epochs(), known.lineage().expelled())
                 : known.lineage();
+    }
+
+    /** Present while this node is the only replica of an epoch that it has begun. */
+    private Optional<SoleVoter> alone() {
+        long begunBy = epochBegunBy;
+        var known = standings.get();
+        return warrant.filter(own -> own.epochs().getFirst() == lineage().epoch())
+                .filter(own -> own.isPendingAt(begunBy) || known.voters().size() == 1)
+                .filter(_ -> log != null && replicas().equals(Set.of(self)))
+                .map(own -> own.isPendingAt(begunBy)
+                        ? SoleVoter.STARTING
+                        : new SoleVoter(begunBy, known.votersVersion()));
     }
 
     /** Whether the state lacks the command of a warrant. Until then the voter list is out of date. */
@@ -71,13 +100,18 @@ final class Epochs implements LocalReplica {
         return lineage().isExpelled(node, number) || rivals().contains(node);
     }
 
+    /** The evidence that this node's log is stale. */
+    Optional<String> staleReason() {
+        return progress.staleReason();
+    }
+
     /** The rival that a voter finds when it starts alone, before it claims anything. */
     Optional<NodeName> listenForRival() {
-        while (warrant.isPresent() && replicas().size() == 1 && rivals().isEmpty() && kin().isEmpty()
+        while (kinships.isAlone() && rivals().isEmpty() && kin().isEmpty() && staleReason().isEmpty()
                 && clock.nanos() - startedAt < LISTENING.toNanos()) {
             LockSupport.parkNanos(LISTENING_POLL.toNanos());
         }
-        return rivals().stream().findFirst();
+        return rivals().stream().findFirst().filter(_ -> staleReason().isEmpty());
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.membership.AgreedLog;
@@ -57,6 +58,8 @@ public final class MembershipAssembly implements Membership {
     private final ReopeningLog log;
     private final Epochs epochs;
     private final Heartbeats heartbeats;
+    /** The caller may miss events before its first standings, so a stale log is reported again then. */
+    private final AtomicBoolean isListenedTo = new AtomicBoolean();
 
     private MembershipAssembly(BootClock clock, Bridge bridge, ReopeningLog log, Heartbeats heartbeats,
             Epochs epochs) {
@@ -84,7 +87,8 @@ public final class MembershipAssembly implements Membership {
                 : HeartbeatKeys.shared(ClusterKey.read(settings.security(), marker.cluster().toString()));
         var progress = ReplicaProgress.open(settings.dataFolder(), marker.number(), stored.last());
         var clock = new BoottimeClock();
-        var epochs = new Epochs(clock, atSetUp(settings), WarrantFile.read(settings.dataFolder()));
+        var epochs = new Epochs(settings.self(), clock, atSetUp(settings),
+                WarrantFile.read(settings.dataFolder()), progress);
         var bridge = new Bridge(settings.timings(), clock, epochs);
         var heartbeats = startHeartbeats(settings, heartbeatSettings(settings, listening, marker, key),
                 new Heartbeats.Ports(clock, InstantSource.system(), bridge, progress, epochs.kinships(),
@@ -102,7 +106,8 @@ public final class MembershipAssembly implements Membership {
             }
             log.open().ifPresent(RatisAgreedLog::awaitReplay);
             awaitConfirmation(heartbeats, progress, until);
-            if (progress.staleReason().isPresent()) {
+            // A sole voter may still run what an earlier daemon has started, so it must get to stop that.
+            if (progress.staleReason().isPresent() && !epochs.kinships().isAlone()) {
                 log.close();
                 throw new LogStartFailed(progress.staleReason().get(), settings.dataFolder().toString(),
                         Advice.RETURN);
@@ -208,6 +213,15 @@ public final class MembershipAssembly implements Membership {
     public void standings(Standings standings) {
         epochs.follow(standings);
         heartbeats.post(new HeartbeatEvent.StandingsApplied(standings));
+        if (!isListenedTo.getAndSet(true)) {
+            epochs.staleReason().ifPresent(
+                    why -> heartbeats.tellLater(new MembershipEvent.LogFailed(why + ". " + Advice.RETURN)));
+        }
+    }
+
+    /** The other nodes that have found their own log stale, and what they said of it. Thread-safe. */
+    public SortedMap<NodeName, String> stalePeers() {
+        return epochs.kinships().stalePeers().all();
     }
 
     @Override

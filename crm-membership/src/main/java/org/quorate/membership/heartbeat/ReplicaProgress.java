@@ -36,6 +36,8 @@ public final class ReplicaProgress {
     private static final long LONGEST = 1 << 16;
     private static final Pattern LINE = Pattern.compile("(\\S{1,64}) (\\d{1,9}) (\\d{1,18})");
 
+    private static final String STALE = "stale: ";
+
     private final Path file;
     private final int number;
     private final Map<NodeName, Replica> others = new ConcurrentHashMap<>();
@@ -44,6 +46,9 @@ public final class ReplicaProgress {
     private volatile long lastIndex;
     private volatile boolean changed;
     private volatile Optional<String> staleReason = Optional.empty();
+    /** The evidence that an earlier daemon has saved. */
+    private Optional<String> savedReason = Optional.empty();
+    private boolean isReported;
     private long writeAt = Long.MIN_VALUE;
 
     private record Replica(int number, long applied) {}
@@ -72,6 +77,9 @@ public final class ReplicaProgress {
                 throw new IOException("it is too long");
             }
             for (var line : Files.readAllLines(file, StandardCharsets.US_ASCII)) {
+                if (line.startsWith(STALE)) {
+                    savedReason = Optional.of(line.substring(STALE.length()));
+                }
                 var words = LINE.matcher(line);
                 if (words.matches() && NodeName.isValid(words.group(1))) {
                     others.put(new NodeName(words.group(1)), new Replica(Integer.parseInt(words.group(2)),
@@ -107,11 +115,11 @@ public final class ReplicaProgress {
             remember(from, new Replica(trailer.number(), renew.appliedIndex()));
         }
         if (trailer.yourNumber() > number) {
-            return markStale("node " + from + " remembers voter " + trailer.yourNumber()
+            markStale("node " + from + " remembers voter " + trailer.yourNumber()
                     + " of this node, and this is the folder of voter " + number);
         }
         if (trailer.yourNumber() == number && trailer.yourIndex() > lastIndex) {
-            return markStale("node " + from + " remembers that this node had entries up to "
+            markStale("node " + from + " remembers that this node had entries up to "
                     + trailer.yourIndex()
                     + " of the log, and "
                     + (lastIndex < 0 ? "it has none" : "it has none after " + lastIndex));
@@ -119,15 +127,22 @@ public final class ReplicaProgress {
         if (message instanceof Message.Answer) {
             confirmedBy.add(from);
         }
-        return Optional.empty();
+        var news = staleReason.filter(_ -> !isReported);
+        isReported |= news.isPresent();
+        return news;
     }
 
-    private Optional<String> markStale(String why) {
-        if (staleReason.isPresent()) {
-            return Optional.empty();
+    /** Keeps the first evidence, and saves it. */
+    void markStale(String why) {
+        if (staleReason.isEmpty()) {
+            staleReason = Optional.of(why);
+            changed = true;
         }
-        staleReason = Optional.of(why);
-        return staleReason;
+    }
+
+    /** Takes up the evidence of an earlier daemon. A sole voter would otherwise act when it hears nobody. */
+    public void recallEvidence() {
+        savedReason.ifPresent(this::markStale);
     }
 
     private void remember(NodeName node, Replica now) {
@@ -185,6 +200,7 @@ public final class ReplicaProgress {
         new TreeMap<>(others)
                 .forEach((node, replica) -> text.append(node).append(' ').append(replica.number())
                         .append(' ').append(replica.applied()).append('\n'));
+        staleReason.ifPresent(why -> text.append(STALE).append(why).append('\n'));
         var successor = file.resolveSibling(FILE + ".new");
         try {
             Files.writeString(successor, text, StandardCharsets.US_ASCII);

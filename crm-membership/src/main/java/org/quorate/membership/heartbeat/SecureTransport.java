@@ -64,9 +64,13 @@ final class SecureTransport {
         peers.replaceAll(places);
     }
 
+    /** A node whose log is stale says only that. */
     void send(NodeName to, Message message, int link) {
         var trailer = progress.trailerFor(message, to).under(kinships.lineage(), to);
-        var content = new Frame.Core(message, trailer, kinships.trailerFor(to));
+        var stale = progress.staleReason();
+        var content = stale.isPresent()
+                ? new Frame.Objection(StalePeers.objection(settings.self(), stale.get()))
+                : new Frame.Core(message, trailer, kinships.trailerFor(to));
         peers.named(to).ifPresent(peer -> send(peer, peer.session().life(), content, link));
     }
 
@@ -124,6 +128,7 @@ final class SecureTransport {
         if (frame.content() instanceof Frame.Objection(var text) && forThisLife) {
             notices.tell("objection " + frame.from(), "node " + frame.from() + " says: " + text, now);
             duplicateNames.objected(frame.from(), text, now);
+            kinships.stalePeers().objected(frame.from(), frame.life(), text);
         }
         return admit(link, peer, frame, now);
     }
@@ -133,10 +138,14 @@ final class SecureTransport {
             case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
                 compareClocks(peer, frame, now);
-                return frame.content() instanceof Frame.Core(var message, var trailer, var epochs)
-                        && isRelated(frame.from(), epochs, now)
-                                ? Optional.of(new Verified(frame.from(), message, trailer))
-                                : Optional.empty();
+                if (frame.content() instanceof Frame.Core core) {
+                    kinships.stalePeers().takesPart(frame.from(), frame.life());
+                    var evidence = kinships.outdates(frame.from(), core);
+                    evidence.ifPresent(progress::markStale);
+                    if (evidence.isPresent() || isRelated(frame.from(), core.epochs(), now)) {
+                        return Optional.of(new Verified(frame.from(), core.message(), core.trailer()));
+                    }
+                }
             }
             case ReplayGuard.Dropped() -> {
             }

@@ -107,7 +107,8 @@ class HeartbeatsTest {
         return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, HeartbeatKeys.shared(KEY), atSetUp),
                 known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(),
-                        new NoLog(leadership), progress(), new Kinships(() -> Lineage.NONE), events::add));
+                        new NoLog(leadership), progress(), new Kinships(() -> Lineage.NONE, Optional::empty),
+                        events::add));
     }
 
     private ReplicaProgress progress() {
@@ -309,7 +310,7 @@ class HeartbeatsTest {
         running = Optional.of(Heartbeats.start(
                 new HeartbeatSettings(N1, CLUSTER, peers, HeartbeatKeys.shared(KEY), Timings.DEFAULT), known,
                 new Heartbeats.Ports(new BoottimeClock(), InstantSource.system(), broken, progress(),
-                        new Kinships(() -> Lineage.NONE), events::add)));
+                        new Kinships(() -> Lineage.NONE, Optional::empty), events::add)));
 
         await().atMost(LIMIT)
                 .until(() -> events.stream().anyMatch(MembershipEvent.LogFailed.class::isInstance));

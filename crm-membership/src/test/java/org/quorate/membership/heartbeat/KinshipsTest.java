@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
@@ -16,8 +17,8 @@ class KinshipsTest {
 
     /** What each makes of the other after they have exchanged that many heartbeats. */
     private static List<Kinships.Kinship> meet(Lineage one, Lineage other, int rounds) {
-        var first = new Kinships(() -> one);
-        var second = new Kinships(() -> other);
+        var first = new Kinships(() -> one, Optional::empty);
+        var second = new Kinships(() -> other, Optional::empty);
         var found = List.<Kinships.Kinship>of();
         for (int round = 0; round < rounds; round++) {
             var fromFirst = first.trailerFor(N2);

@@ -67,6 +67,19 @@ class ReplicaProgressTest {
     }
 
     @Test
+    void theEvidenceOutlastsARestartForADaemonThatAsksForIt() {
+        var before = ReplicaProgress.open(folder, 1, 7);
+        before.markStale("it is an old copy");
+        before.write();
+
+        var after = ReplicaProgress.open(folder, 1, 7);
+
+        assertThat(after.staleReason()).isEmpty();
+        after.recallEvidence();
+        assertThat(after.staleReason()).hasValue("it is an old copy");
+    }
+
+    @Test
     void aStaleOrReplacedReplicaIsReportedOnceAndNotConfirmed() {
         var lacking = ReplicaProgress.open(folder, 1, 7);
         lacking.heard(N1, ANSWER, new ReplicaTrailer(1, 1, 7));
