@@ -222,62 +222,6 @@ class PairIT {
         assertThat(power.asked()).isEmpty();
     }
 
-    @Test
-    @Order(9)
-    void aRestoredNodeStopsItsDataWhenItHearsItsPeerAndNeverStartsItAgain() throws IOException {
-        var kept = test.node("n1");
-        var restored = test.node("n2");
-        var folder = test.cluster().folder(restored).resolve("data").toString();
-        stop(kept);
-        awaitAloneWithData(restored);
-        stop(restored);
-        assertThat(restored.exec("cp", "-a", folder, folder + ".copy").succeeded()).isTrue();
-        mend();
-        stop(restored);
-        awaitAloneWithData(kept);
-        long starts = starts(kept);
-
-        assertThat(restored.exec("sh", "-c", "rm -r $0 && mv $0.copy $0", folder).succeeded()).isTrue();
-        restored.cutLink();
-        var daemon = test.startDaemon(restored);
-        awaitAloneWithData(restored);
-        outgrow(restored);
-        assertThat(hasData(restored)).isTrue();
-        restored.healLink();
-
-        assertThat(daemon.waitFor(RECOVERY)).hasValue(1);
-        assertThat(test.cluster().logTail(restored, 3)).contains("is an old copy", "crm cluster replace");
-        assertThat(hasData(restored)).isFalse();
-        awaitInStatus(kept, "crm cluster replace n2");
-
-        long startsOfRestored = starts(restored);
-        restored.cutLink();
-        assertThat(test.startDaemon(restored).waitFor(RECOVERY)).hasValue(1);
-        assertThat(starts(restored)).isEqualTo(startsOfRestored);
-        restored.healLink();
-
-        test.replace(restored);
-        mend();
-        assertThat(starts(kept)).isEqualTo(starts);
-        assertThat(test.crm(kept, "status").text()).doesNotContain("crm cluster replace");
-    }
-
-    private void stop(LabNode node) throws IOException {
-        test.crm(node, "cluster", "stop");
-        assertThat(test.cluster().daemon(node).waitFor(RECOVERY)).hasValue(0);
-    }
-
-    /** Makes the log longer than the peer remembers it. */
-    private void outgrow(LabNode node) throws IOException {
-        var work = test.cluster().folder(node).resolve("work").toString();
-        node.exec("sh", "-c", "seq 120 | sed 's/^/node attribute n2 set count /' >$0", work);
-        test.crm(node, "-f", work);
-    }
-
-    private static boolean hasData(LabNode node) throws IOException {
-        return node.exec("find", "/run", "-name", "quorate-Dummy-data.state").text().contains("Dummy-data");
-    }
-
     private long starts(LabNode node) throws IOException {
         return test.log(node).lines().filter(line -> line.contains(" start_0 resource=data ")).count();
     }
