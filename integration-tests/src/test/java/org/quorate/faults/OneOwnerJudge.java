@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.faults.RoundRecord.Heartbeat;
 import org.quorate.faults.RoundRecord.Period;
@@ -48,6 +49,13 @@ final class OneOwnerJudge {
     /** The least time between a resource's end and the moment at which another node might have started it. */
     OptionalLong leastMargin() {
         return lastSigns().stream().mapToLong(LastSign::margin).min();
+    }
+
+    /** The least margin of each time that a node was out of touch with so many resources running. */
+    List<Long> marginsWithAtLeast(int resources) {
+        return lastSigns().stream().collect(Collectors.groupingBy(LastSign::mayStart)).values().stream()
+                .filter(signs -> signs.size() >= resources)
+                .map(signs -> signs.stream().mapToLong(LastSign::margin).min().orElseThrow()).toList();
     }
 
     private boolean isAllowed(Running.Overlap overlap) {

@@ -54,6 +54,14 @@ final class RoundResult {
         return margin;
     }
 
+    List<Long> marginsWithAtLeast(int resources) {
+        return new OneOwnerJudge(seen).marginsWithAtLeast(resources);
+    }
+
+    RoundRecord seen() {
+        return seen;
+    }
+
     boolean hasPassed() {
         return twoOwners.isEmpty() && harm.isEmpty() && unhealed.isEmpty();
     }
