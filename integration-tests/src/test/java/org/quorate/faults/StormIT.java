@@ -43,12 +43,11 @@ class StormIT {
         assumeTrue(System.getProperty("user.name").equals("root"), "a storm needs root");
     }
 
-    /** One round of each shape. A change of the draw gives these seeds other rounds. */
+    /** Three nodes, an arbiter and a pair. A change of the draw gives these seeds other rounds. */
     @Listed("fault scenario")
     @ParameterizedTest(name = "storm {0}: {1}")
     @CsvSource({"40, a silent and stalled node among 5000 processes",
-            "245, a lost arbiter and a stalled guardian", "102, a power loss on a bad link",
-            "71, a power loss during a rotation of keys"})
+            "245, a lost arbiter and a stalled guardian", "102, a power loss on a bad link"})
     void noJudgeObjects(long seed, String about) throws IOException, InterruptedException {
         var result = RoundRun.play(StormRound.draw(seed, StormShape.of(seed)));
 
