@@ -1,6 +1,7 @@
 package org.quorate.node;
 
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -11,14 +12,15 @@ import org.quorate.state.Graces;
 
 /**
  * Times the graces of the nodes that are away. Every member does that on its own clock, and the first report
- * counts. A member counts only while it holds a lease, and begins anew after a gap. So after a blackout a
- * node whose port wakes up last still has its whole grace.
+ * counts. A member adds up the time in which it holds a lease. So a blackout uses up nobody's grace, and a
+ * lease that lapses again and again does not put a fencing off for ever.
  *
  * @param index the log index of the state that the timers follow; negative if they follow none
+ * @param gapFrom since when the timers stand still for want of a lease, in nanoseconds on CLOCK_BOOTTIME
  */
-public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
+public record GraceTimers(long index, SortedMap<NodeName, Timer> timers, OptionalLong gapFrom) {
 
-    static final GraceTimers NONE = new GraceTimers(-1, new TreeMap<>());
+    static final GraceTimers NONE = new GraceTimers(-1, new TreeMap<>(), OptionalLong.empty());
 
     public GraceTimers {
         timers = Frozen.of(timers);
@@ -28,7 +30,7 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
      * The timer of one absence.
      *
      * @param since the log index at which the node was lost, or left
-     * @param from when this node began to count, in nanoseconds on CLOCK_BOOTTIME
+     * @param from when this node began to count, plus the gaps since, in nanoseconds on CLOCK_BOOTTIME
      * @param next the silence that ends the next grace
      * @param reported the longest silence that this node has submitted
      */
@@ -45,9 +47,16 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
 
     /** Call before the events of a step too: a renewal must not hide a gap. */
     static void interrupt(NodeStep step) {
-        if (!step.holdsLease() && step.state.graces().index() >= 0) {
-            step.state = step.state.withGraces(NONE);
+        var graces = step.state.graces();
+        if (step.holdsLease() || graces.timers.isEmpty() || graces.gapFrom.isPresent()) {
+            return;
         }
+        // An incarnation that has ended in this step has no lease any more, but had one until now.
+        var lease = step.state.lease();
+        long now = step.now.bootNanos();
+        long endedAt = lease.equals(LocalState.LeaseClock.NONE) ? now : Math.min(now, lease.untilBootNanos());
+        step.state = step.state
+                .withGraces(new GraceTimers(graces.index, graces.timers, OptionalLong.of(endedAt)));
     }
 
     static void advance(NodeStep step) {
@@ -56,7 +65,7 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
             return;
         }
         long index = step.cluster().position().index();
-        var before = step.state.graces();
+        var before = step.state.graces().resumed(step);
         var timers = before.index == index ? new TreeMap<>(before.timers) : before.following(step);
         timers.replaceAll((node, timer) -> {
             if (!timer.isOpen() || step.now.bootNanos() < timer.due()) {
@@ -65,7 +74,25 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
             step.submit(new Command.SilenceNoted(node, timer.since(), timer.next(), step.now.wall()));
             return new Timer(timer.since(), timer.from(), timer.next(), timer.next());
         });
-        step.state = step.state.withGraces(new GraceTimers(index, timers));
+        step.state = step.state.withGraces(new GraceTimers(index, timers, OptionalLong.empty()));
+    }
+
+    /** Leaves the gap out. A report is made again if it has gone with an earlier incarnation. */
+    private GraceTimers resumed(NodeStep step) {
+        if (gapFrom.isEmpty()) {
+            return this;
+        }
+        long gap = step.now.bootNanos() - gapFrom.getAsLong();
+        var shifted = new TreeMap<>(timers);
+        shifted.replaceAll((node, timer) -> new Timer(timer.since(), timer.from() + gap, timer.next(),
+                isBeingReported(step, node) ? timer.reported() : Duration.ZERO));
+        return new GraceTimers(index, shifted, OptionalLong.empty());
+    }
+
+    private static boolean isBeingReported(NodeStep step, NodeName node) {
+        return step.state.outbox().open().values().stream().anyMatch(
+                submit -> submit.command() instanceof Command.SilenceNoted noted
+                        && noted.node().equals(node));
     }
 
     private SortedMap<NodeName, Timer> following(NodeStep step) {
@@ -80,6 +107,8 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers) {
     }
 
     LongStream wakeUps() {
-        return timers.values().stream().filter(Timer::isOpen).mapToLong(Timer::due);
+        return gapFrom.isPresent()
+                ? LongStream.empty()
+                : timers.values().stream().filter(Timer::isOpen).mapToLong(Timer::due);
     }
 }

@@ -13,6 +13,7 @@ import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -222,15 +223,29 @@ class PatienceTest {
     }
 
     @Test
-    void aGraceCountsAnewAfterAGapInTheLease() {
+    void aGraceEndsAlthoughTheLeaseLapsesEverySecond() {
+        story.started("n2", 1, "data").apply(lost("n2", 1));
+        node.observeState();
+        var submitted = new ArrayList<Command>();
+
+        for (int second = 0; second < 10; second++) {
+            submitted.addAll(node.live(Duration.ofMillis(600)));
+            node.pass(Duration.ofMillis(400));
+        }
+
+        assertThat(submitted).singleElement().isInstanceOf(Command.SilenceNoted.class);
+    }
+
+    @Test
+    void aGraceAddsUpTheTimeWithALeaseAndCountsNoGap() {
         story.started("n2", 1, "data").apply(lost("n2", 1));
         node.observeState();
         node.live(Duration.ofSeconds(4));
         node.pass(Duration.ofSeconds(30));
         node.renew();
 
-        assertThat(node.live(Duration.ofMillis(4900))).isEmpty();
-        assertThat(node.live(Duration.ofSeconds(1))).singleElement()
+        assertThat(node.live(Duration.ofMillis(500))).isEmpty();
+        assertThat(node.live(Duration.ofMillis(600))).singleElement()
                 .isInstanceOfSatisfying(Command.SilenceNoted.class, noted -> {
                     assertThat(noted.node()).isEqualTo(n("n2"));
                     assertThat(noted.silence()).isEqualTo(Duration.ofSeconds(5));

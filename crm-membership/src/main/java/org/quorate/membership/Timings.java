@@ -9,8 +9,9 @@ import java.time.Duration;
  * time                        formula         default  meaning
  * --------------------------  --------------  -------  --------------------------------------------------
  * D  failure detection        D               500 ms   a node that a majority does not hear is lost
- * L  lease                    0.6 D           300 ms   three heartbeats, so two may be lost
+ * L  lease                    0.6 D           300 ms   three heartbeat periods
  *    heartbeat period         D / 5           100 ms   five missed heartbeats make D
+ *    repeated renewal         period / 4      25 ms    until a majority answers; never more than 25 ms
  *    leader's silence         D - period      400 ms   the election is then over when D has passed
  *    tolerated stall          L - period      200 ms   a thread that is later loses the lease
  * B  isolation budget         0.4 D           200 ms   L + B = D, so detection and takeover wait overlap
@@ -37,6 +38,7 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     public static final Duration LONGEST = Duration.ofSeconds(60);
 
     private static final Duration LONGEST_BUDGET = Duration.ofMinutes(10);
+    private static final Duration LATEST_RENEW_AGAIN = Duration.ofMillis(25);
     private static final Duration LEAST_KILLING = Duration.ofMillis(20);
 
     /** The bounds of Raft's random election timeout. It is a fallback: heartbeats start elections sooner. */
@@ -81,6 +83,15 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     /** How late a renewal may be answered before the lease ends. */
     public Duration toleratedDelay() {
         return lease.minus(heartbeatPeriod());
+    }
+
+    /**
+     * How long a node waits for a majority's answers before it asks again. It does not grow beyond the
+     * default's, so that a longer lease has room for more tries.
+     */
+    public Duration renewAgain() {
+        var quarter = part(heartbeatPeriod(), 1, 4);
+        return quarter.compareTo(LATEST_RENEW_AGAIN) < 0 ? quarter : LATEST_RENEW_AGAIN;
     }
 
     /**

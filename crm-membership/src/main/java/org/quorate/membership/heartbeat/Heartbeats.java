@@ -194,10 +194,10 @@ public final class Heartbeats implements AutoCloseable {
         if (now - ranAt > timings().failureDetection().toNanos()) {
             afterPause(now - ranAt);
         }
-        long renewalDue = state.nextRenewAt();
+        long renewedAt = state.renewedAt();
         runOnce(now);
         ranAt = clock.nanos();
-        if (state.nextRenewAt() != renewalDue) {
+        if (state.renewedAt() != renewedAt) {
             received = 0;
         }
     }

@@ -22,7 +22,7 @@ public final class HeartbeatCore {
     public Step step(HeartbeatState state, HeartbeatEvent event, long now) {
         var step = new HeartbeatStep(self, timings, state, now);
         take(step, event);
-        if (now >= step.nextRenewAt) {
+        if (step.renewsEarly || now >= LeasePhase.renewalDue(step)) {
             LeasePhase.renew(step);
         }
         DetectionPhase.settle(step);

@@ -18,18 +18,17 @@ import org.quorate.membership.Timings;
  * The immutable heartbeat state of one node.
  *
  * @param takeovers the open takeover questions, by id
- * @param nextRenewAt when the next Renew is due
+ * @param renewedAt when the last Renew was sent; far in the past before the first
  */
 public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook book, Contact contact,
         FailureDetector detector,
-        LogEnd logEnd, SortedMap<Long, TakeoverProgress> takeovers, long nextRenewAt) {
+        LogEnd logEnd, SortedMap<Long, TakeoverProgress> takeovers, long renewedAt) {
 
     /** The state at daemon start: nothing heard, nothing answered, and this voter does not count yet. */
     public static HeartbeatState begin(Standings known, long now) {
         return new HeartbeatState(Holder.of(LeaseHolding.of(Incarnation.NONE)), AppliedPosition.of(known),
                 VoterBook.startedAt(now), Contact.NONE, FailureDetector.startedAt(now), LogEnd.EMPTY,
-                Sorted.empty(),
-                now);
+                Sorted.empty(), now - Timings.LONGEST.toNanos());
     }
 
     /** The end of the lease, or {@link Lease#NONE}. */

@@ -26,7 +26,9 @@ final class HeartbeatStep {
     FailureDetector detector;
     LogEnd logEnd;
     SortedMap<Long, TakeoverProgress> takeovers;
-    long nextRenewAt;
+    long renewedAt;
+    /** Whether this step sends a Renew even if none is due. */
+    boolean renewsEarly;
     long wakeAt;
 
     HeartbeatStep(NodeName self, Timings timings, HeartbeatState state, long now) {
@@ -40,12 +42,12 @@ final class HeartbeatStep {
         this.detector = state.detector();
         this.logEnd = state.logEnd();
         this.takeovers = state.takeovers();
-        this.nextRenewAt = state.nextRenewAt();
+        this.renewedAt = state.renewedAt();
         this.wakeAt = Long.MAX_VALUE;
     }
 
     HeartbeatState state() {
-        return new HeartbeatState(holder, applied, book, contact, detector, logEnd, takeovers, nextRenewAt);
+        return new HeartbeatState(holder, applied, book, contact, detector, logEnd, takeovers, renewedAt);
     }
 
     Standings standings() {
@@ -114,12 +116,12 @@ final class HeartbeatStep {
     }
 
     /**
-     * Sends a Renew early if it is due soon. This aligns the nodes, so each wakes up twice per period instead
-     * of once per datagram. It makes no node send more than twice per period.
+     * Sends a Renew early if the last is half a period old. This aligns the nodes, so each wakes up twice per
+     * period instead of once per datagram. It makes no node send more than twice per period.
      */
     private void alignRenew(NodeName from) {
-        if (!from.equals(self) && nextRenewAt - now <= period() / 2) {
-            nextRenewAt = now;
+        if (!from.equals(self) && renewedAt <= now - period() / 2) {
+            renewsEarly = true;
         }
     }
 

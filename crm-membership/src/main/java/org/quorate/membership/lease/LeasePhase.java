@@ -13,14 +13,34 @@ import org.quorate.membership.Standings;
 /** The part of a step that asks for the lease, holds it and ends it. */
 final class LeasePhase {
 
-    /** The longest interval between two requests of a node that no majority answers. */
+    /** The longest interval between two requests of a node that no majority has answered for D. */
     private static final Duration SEARCH_EVERY = Duration.ofMillis(100);
 
     private LeasePhase() {}
 
+    /**
+     * When the next Renew is due: a period after the last one that a majority has answered. Until a later one
+     * is answered it is repeated, so that a lost datagram costs only a small part of the lease.
+     */
+    static long renewalDue(HeartbeatStep step) {
+        long answeredAsOf = answeredAsOf(step);
+        boolean isCutOff = answeredAsOf <= step.renewedAt - step.failureDetection();
+        return isCutOff
+                ? step.renewedAt + Math.min(step.period(), SEARCH_EVERY.toNanos())
+                : Math.max(answeredAsOf + step.period(),
+                        step.renewedAt + step.timings().renewAgain().toNanos());
+    }
+
+    /** For a node that has just had a lease, only the answers that extend it count. */
+    private static long answeredAsOf(HeartbeatStep step) {
+        long leaseAsOf = step.holder.until(step.standings(), Duration.ZERO);
+        return leaseAsOf > step.now - step.failureDetection()
+                ? leaseAsOf
+                : step.contact.majorityAsOf(step.standings());
+    }
+
     static void renew(HeartbeatStep step) {
-        step.nextRenewAt = step.now
-                + (step.hasContact() ? step.period() : Math.min(step.period(), SEARCH_EVERY.toNanos()));
+        step.renewedAt = step.now;
         var hearing = step.contact.hearing(step.self, step.standings(), step.timings().lease(), step.now);
         step.sendToVoters(new Message.Renew(step.holder.holding().mine(), step.now, step.applied.index(),
                 hearing));
@@ -51,7 +71,7 @@ final class LeasePhase {
                     "this node took incarnation " + mine));
         }
         step.holder = Holder.of(LeaseHolding.of(mine));
-        step.nextRenewAt = step.now;
+        step.renewsEarly = true;
     }
 
     /**
@@ -72,7 +92,7 @@ final class LeasePhase {
         }
         boolean joined = before != Standing.MEMBER && step.standings().of(me) == Standing.MEMBER;
         if (joined || !step.timings().equals(timings)) {
-            step.nextRenewAt = step.now;
+            step.renewsEarly = true;
         }
     }
 
@@ -98,6 +118,6 @@ final class LeasePhase {
         if (held) {
             step.wakeBy(until);
         }
-        step.wakeBy(step.nextRenewAt);
+        step.wakeBy(renewalDue(step));
     }
 }

@@ -58,6 +58,7 @@ class LeaseTest {
         x.on(new HeartbeatEvent.StandingsApplied(Scene.timed(8, Scene.TIMINGS)));
 
         assertThat(x.sent(Y, Message.Renew.class)).hasSize(1);
+        x.hears(Y, x.member(x.nowMs));
         assertThat(x.forget().passes(100).sent(Y, Message.Renew.class)).hasSize(1);
     }
 

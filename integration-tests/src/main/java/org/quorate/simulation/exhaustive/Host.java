@@ -90,7 +90,7 @@ final class Host {
         var heartbeats = daemon.heartbeats();
         var local = daemon.local();
         return List.of(name, life, machine, applied.number(), post, heartbeats.holder(), heartbeats.book(),
-                heartbeats.takeovers(), heartbeats.nextRenewAt(), heartbeats.counts(), local.phase(),
+                heartbeats.takeovers(), heartbeats.renewedAt(), heartbeats.counts(), local.phase(),
                 local.lease(), local.actions(), local.outbox(), local.holds(), local.graces().timers());
     }
 }
