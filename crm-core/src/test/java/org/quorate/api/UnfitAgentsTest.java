@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
+import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
@@ -30,8 +31,9 @@ class UnfitAgentsTest {
     }
 
     private List<String> unsafeWith(String stored) {
-        control.commitElsewhere(new Command.EditConfiguration(stored, Instant.EPOCH, Story.ORIGIN, "", -1,
-                CrmLanguage.parse(stored, AgentKnowledge.NONE).edits()));
+        var edit = new Command.EditConfiguration(stored, Instant.EPOCH, Story.ORIGIN, "", -1,
+                CrmLanguage.parse(stored, AgentKnowledge.NONE).edits());
+        control.change(state -> Apply.apply(state, state.position().index() + 1, edit).state());
         return StatusMaking.of(control, Instant.EPOCH).remarks().unsafe();
     }
 

@@ -126,6 +126,12 @@ class ApplyPropertyTest {
                 continue;
             }
             found++;
+            if (action.id().transition() != transition.id()) {
+                // It was checked when it was new. Its node and any other owner now wait for each other.
+                assertThat(state.resource(run.resource()).owners()).as("%s: carried %s", where, action)
+                        .anyMatch(owner -> owner.is(run.node(), run.incarnation()));
+                continue;
+            }
             for (var owner : state.resource(run.resource()).owners()) {
                 assertThat(owner.isLost() || owner.is(run.node(), run.incarnation())
                         || isEndedBefore(transition, action, owner))
