@@ -15,7 +15,6 @@ import org.quorate.state.NodeStatus.Kind;
 /** One simulated machine, with its clock, disk, guardian, services and current daemon. */
 final class Machine {
 
-    private static final long RESTART_DELAY = 100_000_000L;
     private static final long RESTART_DELAY_AFTER_EXIT = 1_000_000_000L;
 
     private final World world;
