@@ -108,8 +108,7 @@ final class SimulatedEffects {
 
     private void begin(ActionId action, AgentCall call) {
         if (stoodStill(call)) {
-            daemon.loops().offer(new NodeEvent.Closed(new ResourceId(call.resource())));
-            daemon.loops().offer(new NodeEvent.ActionEnded(action, Executor.STRUCK, Duration.ZERO));
+            refuse(action, call);
             return;
         }
         if (machine.world().isClaim(call)) {
@@ -122,7 +121,18 @@ final class SimulatedEffects {
         }
     }
 
+    private void refuse(ActionId action, AgentCall call) {
+        daemon.loops().offer(new NodeEvent.Closed(new ResourceId(call.resource())));
+        daemon.loops().offer(new NodeEvent.ActionEnded(action, Executor.STRUCK, Duration.ZERO));
+    }
+
+    /** A process that finds its resource closed exits before the agent runs, so the judges hear nothing. */
     private void run(ActionId action, AgentCall call) {
+        if (call.action().activates() && !machine.world().seams().startsWhatIsClosed()
+                && machine.guardian().closings().isStruck(new ResourceId(call.resource()))) {
+            refuse(action, call);
+            return;
+        }
         machine.world().begins(machine, action, call);
         executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED, (outcome, took) -> {
             machine.world().ended(machine, call, outcome);

@@ -54,7 +54,7 @@ class RestoredPairIT {
         restored.healLink();
 
         assertThat(daemon.waitFor(RECOVERY)).hasValue(1);
-        assertThat(test.cluster().logTail(restored, 3)).contains("is an old copy", "crm cluster replace");
+        assertThat(test.log(restored)).contains("is an old copy", "crm cluster replace");
         assertThat(hasData(restored)).isFalse();
         test.await("the peer names the way back", RECOVERY,
                 () -> test.cluster().crm(kept, "status").text().contains("crm cluster replace n2"));

@@ -76,7 +76,7 @@ class PlantedBugsTest {
                 new Planted("promotion without lease", PlantedInClaims.PromotionWithoutLease::new, 100),
                 new Planted("what is promoted goes on", PlantedInClaims.PromotedGoesOn::new, 100),
                 new Planted("a late result ends later claims",
-                        PlantedInClaims.LateResultEndsLaterClaims::new, 100));
+                        PlantedInClaims.LateResultEndsLaterClaims::new, 400));
     }
 
     @Listed("planted bug")
