@@ -26,8 +26,9 @@ class CrowdTrial {
     private static final int STALLS_OF_A_ROUND = 25;
     /** The limit of rounds, for stalls that do not count. */
     private static final int ROUNDS = 8;
-    /** The node needs most of this time to get its resources back. */
     private static final Duration BETWEEN = Duration.ofSeconds(8);
+    /** After a stall the node probes all resources and starts a third of them, which takes up to 10 s. */
+    private static final Duration RECOVERY = Duration.ofSeconds(12);
     /** A stall counts if this many resources ran before it. Three of the 200 have no deadline on n1. */
     private static final int RUNNING = 190;
 
@@ -36,7 +37,7 @@ class CrowdTrial {
         var margins = new LongSummaryStatistics();
         for (int round = 0; round < ROUNDS && margins.getCount() < STALLS; round++) {
             var stalls = IntStream.range(0, (int) Math.min(STALLS_OF_A_ROUND, STALLS - margins.getCount()))
-                    .mapToObj(each -> new Blow(Blow.Kind.DAEMON_STALLED, "n1", 0, BETWEEN.multipliedBy(each),
+                    .mapToObj(each -> new Blow(Blow.Kind.DAEMON_STALLED, "n1", 0, RECOVERY.multipliedBy(each),
                             Duration.ofSeconds(1)))
                     .toList();
             var result = play(new StormRound(round, StormShape.THREE, CROWDED, stalls, NO_CHORE));
