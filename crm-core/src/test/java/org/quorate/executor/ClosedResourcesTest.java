@@ -45,8 +45,7 @@ class ClosedResourcesTest {
         shop = ExecutorFixture.in(folder, Tracking.CGROUPS);
         assumeTrue(shop.executor.pauses().obstacle().isEmpty(), "needs a writable cgroup v2");
         run = shop.settings.folders().run();
-        guardian = Guardian.startForTraining(shop.settings,
-                ExecutorFixture.REPOSITORY.resolve("resource-agents/guardian/quorate-guardian"));
+        guardian = shop.startGuardian();
         shop.executor.pauses().tell(new Pauses.Listener(reported::add, _ -> {}));
         instruct(LONG, PAUSABLE);
     }

@@ -186,6 +186,12 @@ final class ExecutorFixture implements AutoCloseable {
         return Long.parseLong(Files.readString(file(name)).strip());
     }
 
+    /** Starts the repository's guardian on this executor's folders. The caller closes it. */
+    Guardian startGuardian() throws IOException {
+        return Guardian.startForTraining(settings,
+                REPOSITORY.resolve("resource-agents/guardian/quorate-guardian"));
+    }
+
     static boolean isAlive(long pid) {
         return ProcessTable.stat(pid).filter(stat -> !stat.isZombie()).isPresent();
     }

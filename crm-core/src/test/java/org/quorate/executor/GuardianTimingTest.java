@@ -34,8 +34,7 @@ class GuardianTimingTest {
     void open(@TempDir Path folder) throws IOException {
         shop = ExecutorFixture.in(folder, Tracking.CGROUPS);
         assumeTrue(shop.executor.pauses().obstacle().isEmpty(), "needs a writable cgroup v2");
-        guardian = Guardian.startForTraining(shop.settings,
-                ExecutorFixture.REPOSITORY.resolve("resource-agents/guardian/quorate-guardian"));
+        guardian = shop.startGuardian();
     }
 
     @AfterEach
