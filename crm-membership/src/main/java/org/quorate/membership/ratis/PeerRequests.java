@@ -2,12 +2,14 @@ package org.quorate.membership.ratis;
 
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -22,6 +24,8 @@ import org.quorate.membership.grpc.GrpcServer;
 final class PeerRequests {
 
     private final RaftServer server;
+    /** The batches of entries that Ratis has not answered yet. */
+    private final AtomicInteger openBatches = new AtomicInteger();
     private boolean isClosed;
 
     PeerRequests(RaftServer server) {
@@ -73,12 +77,27 @@ final class PeerRequests {
      */
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
             throws IOException {
-        var division = server
-                .getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
-        return server.appendEntriesAsync(request).thenApply(reply -> {
+        var division = divisionFor(request.getServerRequest());
+        var replied = request.getEntriesCount() == 0
+                ? server.appendEntriesAsync(request)
+                : appendBatch(request);
+        return replied.thenApply(reply -> {
             long flushed = division.getRaftLog().getFlushIndex();
             return reply.getMatchIndex() > flushed ? reply.toBuilder().setMatchIndex(flushed).build() : reply;
         });
+    }
+
+    /** The log must not change while a snapshot is held against it. */
+    private synchronized CompletableFuture<AppendEntriesReplyProto> appendBatch(
+            AppendEntriesRequestProto batch)
+            throws IOException {
+        var replied = server.appendEntriesAsync(batch);
+        openBatches.incrementAndGet();
+        return replied.whenComplete((_, _) -> openBatches.decrementAndGet());
+    }
+
+    private RaftServer.Division divisionFor(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 
     /** One chunk at a time: two transfers would write raft-meta.conf through the same temporary file. */
@@ -88,7 +107,16 @@ final class PeerRequests {
         if (isClosed) {
             throw new IOException("this voter has closed");
         }
-        return server.installSnapshot(admitted(chunk, gate));
+        if (!admitted(chunk, gate).hasSnapshotChunk()) {
+            return server.installSnapshot(chunk);
+        }
+        var division = divisionFor(chunk.getServerRequest());
+        var last = division.getRaftLog().getLastEntryTermIndex();
+        if (openBatches.get() > 0
+                || (last != null && last.getIndex() > division.getRaftLog().getFlushIndex())) {
+            throw new IOException("this voter is still writing entries");
+        }
+        return SnapshotOverEntries.install(division, chunk);
     }
 
     /** Waits for a chunk that is being written, because the folder may be opened again at once. */
