@@ -1,5 +1,5 @@
-# What follows a pause or a kill, and may take long or hang: searches among all processes, and commands. Children do
-# it, so that later deadlines and the watchdog do not wait. A kill ends, and its resource can be opened again, only
+# What follows a pause or a kill, and may take long or hang: searches, moves between groups, and commands. Children
+# do it, so that later deadlines and the watchdog do not wait. A kill ends, and its resource can be opened again, only
 # when they have.
 #
 # The run folder contains:
@@ -27,6 +27,7 @@ my %dying;
 # A lane runs one child at a time, for all the cases that have gathered meanwhile. Only the sweep is no part of
 # the deadline's work, and has no real-time priority.
 my %lanes = (
+    strays  => { work => \&take_in },
     starts  => { work => \&end_starts },
     outside => { work => \&end_outsiders },
     undo    => { work => \&undo },
@@ -41,6 +42,13 @@ sub begin {
 sub of_pauses {
     my @cases = @_;
     push @{ $lanes{sweep}{waiting} }, map { { resource => $_->{resource}, is_paused => 1 } } @cases;
+    return;
+}
+
+# The kernel can take tens of ms to move a process into a group.
+sub of_strays {
+    my ($resource, @pids) = @_;
+    push @{ $lanes{strays}{waiting} }, map { { resource => $resource, is_paused => 1, pid => $_ } } @pids;
     return;
 }
 
@@ -125,6 +133,12 @@ sub finish {
         Closings::move_on($_, 'killed') for @{ $case->{orders} };
     }
     main::note('gave up resources: ' . join ' ', map { $_->{resource} } @ended);
+    return;
+}
+
+sub take_in {
+    my @strays = @_;
+    Groups::take_in(@$_{qw(resource pid)}) for @strays;
     return;
 }
 

@@ -11,7 +11,8 @@
 #   resource, orders    its name, and the orders that end with the case
 #   start               what Processes knows of its start, if one was running
 #   known               the pids that it is known to have had
-#   is_outside          whether it may have processes outside its control group
+#   is_outside          whether it may have processes that only a search finds
+#   strays              for a pause, the pids that were outside its control group at the last look
 #   killed              the pids that were killed, as keys
 #   keeps_an_address    whether the kernel has refused to remove one
 #   confirm_by          for a pause, the time by which the kernel must have confirmed the freeze
@@ -25,6 +26,7 @@ use Files qw(entries lines name_of put);
 use Groups;
 use Kernel;
 use Processes;
+use Strays;
 # The least and the most time that the kernel has to confirm a freeze, in ms.
 use constant { SHORTEST_FREEZE => 10, LONGEST_FREEZE => 1000 };
 
@@ -79,11 +81,9 @@ sub look_at {
     my $resource = $case->{resource};
     # The daemon records a service first, and then removes the note of its start.
     $case->{start} //= Processes::start_of($resource);
-    my @recorded = Processes::recorded($resource);
-    my %inside = map { $_ => 1 } @recorded ? Groups::members($resource) : ();
-    $case->{known} = \@recorded;
+    $case->{known} = [ Processes::recorded($resource) ];
     $case->{is_outside} = !Groups::are_used() || Processes::is_known_outside($resource)
-        || grep { !$inside{$_} } @recorded;
+        || !Strays::can_be_followed() && Strays::find($resource, @{ $case->{known} });
     return;
 }
 
@@ -102,9 +102,10 @@ sub freeze {
 
 sub kill_processes {
     my ($case) = @_;
+    # Children outside the group are found only while their parents live. Until then those must not run.
+    push @{ $case->{known} }, Strays::stop($case->{resource}, @{ $case->{known} });
+    kill $case->{is_outside} ? 'STOP' : 'KILL', map { ($_, -$_) } @{ $case->{known} };
     my %killed = map { $_ => 1 } Groups::kill_members($case->{resource}), @{ $case->{known} };
-    # Outside the group, their children are found only while they live. Until then they must not run.
-    kill 'STOP', map { ($_, -$_) } @{ $case->{known} };
     Closings::move_on($_, 'killing') for @{ $case->{orders} };
     $case->{killed} = \%killed;
     return;
@@ -116,10 +117,13 @@ sub confirm {
     my (@paused, @killed);
     for my $case (@freezing{ sort keys %freezing }) {
         my $is_late = Kernel::boot_ms() >= $case->{confirm_by};
-        my $is_frozen = Groups::is_frozen($case->{resource});
-        next if !$is_frozen && !$is_late;
+        my $is_frozen = !@{ $case->{strays} // [] } && Groups::is_frozen($case->{resource});
+        # A process can still leave while its group is freezing, so the last look comes after that.
+        gather_strays($case) if !$case->{strays} || @{ $case->{strays} } || $is_frozen || $is_late;
+        next if (!$is_frozen || @{ $case->{strays} }) && !$is_late;
         delete $freezing{ $case->{resource} };
-        my $is_certain = !$case->{keeps_an_address} && ($is_frozen || !Groups::waits_in_the_kernel($case->{resource}));
+        my $is_certain = !$case->{keeps_an_address} && !@{ $case->{strays} }
+            && ($is_frozen || !Groups::waits_in_the_kernel($case->{resource}));
         kill_processes($case) if !$is_certain;
         push @{ $is_certain ? \@paused : \@killed }, $case;
     }
@@ -131,6 +135,15 @@ sub confirm {
     Aftermath::of_pauses(@paused);
     Aftermath::of_kills(@killed);
     return scalar keys %freezing;
+}
+
+# A stray freezes when it enters the group. A signal would be faster, but its parent would notice that.
+sub gather_strays {
+    my ($case) = @_;
+    my %earlier = map { $_ => 1 } @{ $case->{strays} // [] };
+    $case->{strays} = [ Strays::find($case->{resource}, @{ $case->{known} }) ];
+    Aftermath::of_strays($case->{resource}, grep { !$earlier{$_} } @{ $case->{strays} });
+    return;
 }
 
 # Removes the addresses of resources, and those that their running agents added. Spares those of other resources.

@@ -26,6 +26,11 @@ sub members {
     return listed($resource, 'cgroup.procs');
 }
 
+sub threads {
+    my ($resource) = @_;
+    return listed($resource, 'cgroup.threads');
+}
+
 sub listed {
     my ($group, $file) = @_;
     return if !are_used();
@@ -55,7 +60,7 @@ sub is_frozen {
 # Whether a thread sleeps in a system call that a freeze does not interrupt. That call may still have an effect.
 sub waits_in_the_kernel {
     my ($resource) = @_;
-    return scalar grep { /.*\) D / } map { lines("/proc/$_/stat") } listed($resource, 'cgroup.threads');
+    return scalar grep { /.*\) D / } map { lines("/proc/$_/stat") } threads($resource);
 }
 
 # Sends SIGKILL to the members, and returns their pids. Before Linux 5.14 there is no cgroup.kill, and the freeze

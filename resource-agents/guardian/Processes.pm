@@ -3,6 +3,7 @@
 # The run folder contains:
 #   operations/*             the /proc stat line of each running agent. The name ends in @RESOURCE if it has one.
 #   services/RESOURCE        "PID START-TICKS" of the service in the agent's pid file
+#   ancestors/RESOURCE       "PID START-TICKS" of each process in the control group whose parent is not in it
 #   services-begun/RESOURCE  "SINCE-TICKS PID-FILE" while the agent may be starting such a service
 #   starts/RESOURCE          "LAST-PID FORKS": the kernel's counters when the resource's last start began
 #   outside/RESOURCE         exists if the daemon could not move a process into the resource's control group
@@ -12,6 +13,8 @@ use warnings;
 use Files qw(entries lines name_of);
 # Pids are given out in a circle. With fewer forks than this part of it, the kernel has not gone round.
 use constant PART_OF_A_ROUND => 8;
+# From linux/sched.h.
+use constant PF_EXITING => 4;
 
 my ($run, $token);
 
@@ -27,7 +30,8 @@ sub stat_of {
     return if !defined $line;
     my @fields = split ' ', substr($line, rindex($line, ')') + 2);
     return if $fields[0] eq 'Z' || $fields[0] eq 'X';
-    return { pid => $of, parent => $fields[1], session => $fields[3], start => $fields[19] };
+    return { pid => $of, parent => $fields[1], session => $fields[3], start => $fields[19],
+        is_exiting => $fields[6] & PF_EXITING };
 }
 
 sub runs {
@@ -58,10 +62,11 @@ sub kill_agents {
     return;
 }
 
-# The recorded services of a resource that still run.
+# The recorded processes of a resource that still run.
 sub recorded {
     my ($resource) = @_;
-    return map { $_->[0] } grep { runs(@$_) } map { [split] } lines("$run/services/$resource");
+    my %records = map { $_ => [split] } map { lines("$run/$_/$resource") } qw(services ancestors);
+    return map { $_->[0] } grep { runs(@$_) } values %records;
 }
 
 sub is_known_outside {

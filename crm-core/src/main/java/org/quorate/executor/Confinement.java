@@ -7,14 +7,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.executor.ProcessTable.Stat;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.slf4j.Logger;
@@ -30,20 +32,26 @@ public final class Confinement {
     private static final Logger LOG = LoggerFactory.getLogger(Confinement.class);
     /** The limit of searches in a row. Several are needed, because a process may fork before it is moved. */
     private static final int ROUNDS = 20;
+    /** The limit of a resource's processes that are noted as ancestors. */
+    private static final int MOST_ANCESTORS = 64;
 
     private final Path starts;
+    private final Path ancestorNotes;
     private final Path outside;
     private final ResourceCgroups cgroups;
     private final ResourceProcesses processes;
     private final ResourceTraces traces;
     private final EscapedServices escapes;
-    /** The tracked processes of each resource at its last look. */
-    private final Map<String, Set<Long>> seen = new ConcurrentHashMap<>();
+    /** The top-level processes of each resource. Whatever leaves its group later is found through them. */
+    private final Map<String, List<Stat>> ancestors = new ConcurrentHashMap<>();
+    /** The processes of each resource that the kernel has refused to move. */
+    private final Map<String, List<Long>> unmoved = new ConcurrentHashMap<>();
     private volatile GuardOrders orders = GuardOrders.NONE;
 
     Confinement(Path run, ResourceCgroups cgroups, ResourceProcesses processes, ResourceTraces traces,
             EscapedServices escapes) throws IOException {
         starts = Files.createDirectories(run.resolve("starts"));
+        ancestorNotes = Files.createDirectories(run.resolve("ancestors"));
         outside = Files.createDirectories(run.resolve("outside"));
         this.cgroups = cgroups;
         this.processes = processes;
@@ -62,6 +70,7 @@ public final class Confinement {
             var counters = begins(resource);
             var outcome = agent.get();
             traces.recordServices(resource);
+            noteAncestors(resource);
             moveIn(resource, counters.map(PidCounters::newerPids).orElse(_ -> true));
             keep(resource);
             return outcome;
@@ -70,8 +79,10 @@ public final class Confinement {
         if (call.action() == AgentAction.MONITOR && ResourceTraces.isActive(outcome.code())) {
             keep(resource);
         } else if (call.action() == AgentAction.STOP && outcome.code() == ExitCode.OK) {
-            seen.remove(resource);
-            List.of(starts, outside).forEach(folder -> AgentOutput.delete(folder.resolve(resource)));
+            ancestors.remove(resource);
+            unmoved.remove(resource);
+            List.of(starts, ancestorNotes, outside)
+                    .forEach(folder -> AgentOutput.delete(folder.resolve(resource)));
         }
         return outcome;
     }
@@ -87,18 +98,40 @@ public final class Confinement {
         return counters;
     }
 
-    /**
-     * Searches once if a process that is new among the tracked ones is outside, as after a restart by hand.
-     */
+    /** Searches if a tracked process is outside, as after a late login or a restart by hand. */
     public void keep(String resource) {
         if (!isWanted(resource)) {
             return;
         }
+        var noted = ancestors.get(resource);
+        if (noted == null || !noted.stream().allMatch(OrphanAgents::isThere)) {
+            noteAncestors(resource);
+        }
         var tracked = new HashSet<>(traces.detached(resource));
+        living(resource).map(Stat::pid).forEach(tracked::add);
         escapes.witness(resource).ifPresent(tracked::add);
-        if (!tracked.equals(seen.put(resource, tracked))
-                && !cgroups.processes(resource).containsAll(tracked)) {
+        unmoved.getOrDefault(resource, List.of()).forEach(tracked::remove);
+        if (!tracked.isEmpty() && !cgroups.processes(resource).containsAll(tracked)) {
             moveIn(resource, _ -> true);
+        }
+    }
+
+    private Stream<Stat> living(String resource) {
+        return ancestors.getOrDefault(resource, List.of()).stream().filter(OrphanAgents::isThere);
+    }
+
+    /** One that has left the group stays in the note for as long as it lives. */
+    private synchronized void noteAncestors(String resource) {
+        var found = Stream.concat(living(resource).map(Stat::pid), processes.leaders(resource).stream())
+                .distinct().limit(MOST_ANCESTORS).flatMap(pid -> ProcessTable.stat(pid).stream()).toList();
+        try {
+            if (!found.isEmpty()) {
+                GuardianNotes.write(ancestorNotes.resolve(resource),
+                        found.stream().map(stat -> stat.pid() + " " + stat.startTicks()).toList());
+            }
+            ancestors.put(resource, found);
+        } catch (IOException e) {
+            LOG.error("cannot note processes for the guardian resource={}: {}", resource, e.getMessage());
         }
     }
 
@@ -109,11 +142,14 @@ public final class Confinement {
 
     private void moveIn(String resource, LongPredicate among) {
         var refused = new HashSet<Long>();
-        var left = processes.outside(resource, among);
+        var known = living(resource).map(Stat::pid).collect(Collectors.toSet());
+        var left = processes.outside(resource, known, among);
         for (int round = 0; round < ROUNDS && !refused.containsAll(left); round++) {
             left.stream().filter(pid -> !cgroups.takeIn(resource, pid)).forEach(refused::add);
-            left = processes.outside(resource, among);
+            noteAncestors(resource);
+            left = processes.outside(resource, known, among);
         }
+        unmoved.put(resource, left);
         if (!left.isEmpty()) {
             LOG.warn(
                     "processes stay outside their control group, so a pause becomes a kill, "

@@ -123,7 +123,8 @@ final class DetachedServices {
         try {
             return Posix.read(note).lines().map(line -> line.split(" ", 2))
                     .flatMap(words -> ProcessTable.stat(Long.parseLong(words[0]))
-                            .filter(stat -> stat.startTicks() == Long.parseLong(words[1])).stream())
+                            .filter(stat -> stat.startTicks() == Long.parseLong(words[1]) && !stat.isZombie())
+                            .stream())
                     .map(Stat::pid);
         } catch (IOException e) {
             return Stream.of();

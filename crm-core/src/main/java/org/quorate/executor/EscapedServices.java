@@ -86,7 +86,7 @@ public final class EscapedServices {
 
     /** The process that showed at the last look that the resource is tracked. */
     Optional<Long> witness(String resource) {
-        return Optional.ofNullable(witnesses.get(resource)).map(Stat::pid);
+        return Optional.ofNullable(witnesses.get(resource)).filter(OrphanAgents::isThere).map(Stat::pid);
     }
 
     private boolean hasWitness(String resource) {

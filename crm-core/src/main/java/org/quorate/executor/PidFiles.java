@@ -17,7 +17,8 @@ final class PidFiles {
     private static final Map<String, String> USUAL = Map.of("ocf:heartbeat:anything",
             "/var/run/anything_{id}.pid", "ocf:heartbeat:ClusterMon", "{state}/ClusterMon_{id}.pid",
             "ocf:heartbeat:tomcat", "{state}/{tomcat_name}_tomcatstate/catalina.pid", "ocf:heartbeat:nginx",
-            "/run/nginx.pid", "ocf:heartbeat:pgsql", "{pgdata}/postmaster.pid");
+            "/run/nginx.pid", "ocf:heartbeat:pgsql", "{pgdata}/postmaster.pid",
+            "ocf:quorate:anything", "{state}/quorate-anything-{id}.pid");
     /** The agents' default values of parameters. */
     private static final Map<String, String> DEFAULTS = Map.of("tomcat_name", "tomcat", "pgdata",
             "/var/lib/pgsql/data", "configfile", "/etc/nginx/nginx.conf");

@@ -60,11 +60,17 @@ public final class ResourceProcesses {
                 .findFirst().or(() -> members(resource::equals, Set.of()).stream().filter(test).findFirst());
     }
 
-    /** The processes of the resource that are not in its control group, among the pids that pass the test. */
-    List<Long> outside(String resource, LongPredicate among) {
+    /**
+     * The processes of the resource that are not in its control group, among the pids that pass the test.
+     *
+     * @param known pids of the resource, which may have no other sign of that
+     */
+    List<Long> outside(String resource, Set<Long> known, LongPredicate among) {
         var scan = marked.among(among);
         var inside = cgroups.processes(resource);
-        return members(scan, resource::equals, inside).stream().map(Stat::pid)
+        var own = new HashSet<>(known);
+        own.addAll(inside);
+        return members(scan, resource::equals, own).stream().map(Stat::pid)
                 .filter(pid -> !inside.contains(pid) && isRunning(pid)).toList();
     }
 

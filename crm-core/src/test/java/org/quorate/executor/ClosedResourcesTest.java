@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
@@ -241,5 +243,56 @@ class ClosedResourcesTest {
         assertThat(pause()).isTrue();
 
         await().until(() -> Files.readAllLines(shop.groups().resolve("web/cgroup.procs")).contains("" + web));
+    }
+
+    /**
+     * Starts a wrapper, its child in a session of its own, and that one's child. None has marks or a pid
+     * file. When the start has returned, all but the first {@code staying} leave the group.
+     */
+    private List<Long> leaveLate(int staying) throws IOException {
+        shop.run(call(AgentAction.START, """
+                cd "$HA_RSCTMP"
+                env -i setsid sh -c 'setsid sh -c "$0" & echo $! >child; wait' \\
+                    'sleep 1000 & echo $! >grandchild; wait' >/dev/null 2>&1 &
+                echo $! >wrapper"""));
+        var family = List.of(shop.pidIn("wrapper"), shop.pidIn("child"), shop.pidIn("grandchild"));
+        for (long pid : family.subList(staying, family.size())) {
+            shop.leaveGroup(pid);
+        }
+        return family;
+    }
+
+    private List<Long> members() throws IOException {
+        return Files.readAllLines(shop.groups().resolve("web/cgroup.procs")).stream().map(Long::valueOf)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void whatLeftAfterItsStartIsKilledAtTheDeadline(int staying) throws IOException {
+        var family = leaveLate(staying);
+
+        strike(SampleHolds.of(Guard.STOP, ZERO), "gave up resources");
+
+        family.forEach(ExecutorFixture::awaitDeath);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void whatLeftAfterItsStartIsInTheGroupBeforeAPauseCounts(int staying) throws IOException {
+        var family = leaveLate(staying);
+
+        assertThat(pause()).isTrue();
+
+        assertThat(members()).containsExactlyInAnyOrderElementsOf(family);
+    }
+
+    @Test
+    void aMonitorPutsBackWhatLeftAfterItsStart() throws IOException {
+        var family = leaveLate(0);
+
+        shop.run(call(AgentAction.MONITOR, "exit 0"));
+
+        assertThat(members()).containsExactlyInAnyOrderElementsOf(family);
     }
 }

@@ -170,10 +170,11 @@ class GuardianHoldsTest {
     }
 
     @Test
-    void pausesWhatCanBePausedAndKillsWhatHasEscapedItsGroup() throws IOException {
+    void pausesWhatCanBePausedAndKillsWhatCannotBeMovedIntoItsGroup() throws IOException {
         needsFreezer();
         shop.run(shop.detached("db", ""));
         shop.leaveGroup(shop.pidIn("service.pid"));
+        Files.createFile(shop.settings.folders().run().resolve("outside/db"));
 
         files.write(SampleHolds.orders(ZERO,
                 Map.of("web", SampleHolds.of(Guard.PAUSE, ZERO), "db", SampleHolds.of(Guard.PAUSE, ZERO))));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.quorate.executor.ExecutorFixture.isAlive;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -88,10 +89,11 @@ class PausesTest {
     }
 
     @Test
-    void aRecordedProcessOutsideTheGroupMakesItAKill() throws IOException {
+    void aProcessThatTheKernelDoesNotMoveIntoTheGroupMakesItAKill() throws IOException {
         shop.run(shop.detached("web", ""));
         long outside = shop.pidIn("service.pid");
         shop.leaveGroup(outside);
+        Files.createFile(shop.settings.folders().run().resolve("outside/web"));
 
         assertThat(pause()).isFalse();
 
