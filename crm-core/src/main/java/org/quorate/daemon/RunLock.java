@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** A lock held while the daemon runs, so that two daemons never share a run folder. */
@@ -31,8 +34,12 @@ final class RunLock {
 
     /** Takes the lock until its channel is closed. Empty if another daemon keeps holding it. */
     static Optional<FileLock> take(Path run) throws IOException {
-        var channel = FileChannel.open(run.resolve("quorated.lock"), StandardOpenOption.CREATE,
-                StandardOpenOption.WRITE);
+        var file = run.resolve("quorated.lock");
+        // Whoever can read the file can lock it, and so keep every daemon from starting.
+        var own = PosixFilePermissions.fromString("rw-------");
+        var channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(own));
+        Files.setPosixFilePermissions(file, own);
         long deadline = System.nanoTime() + ENDING.toNanos();
         var lock = channel.tryLock();
         while (lock == null && System.nanoTime() - deadline < 0) {
