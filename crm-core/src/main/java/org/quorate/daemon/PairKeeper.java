@@ -97,13 +97,16 @@ final class PairKeeper implements AutoCloseable {
         membership.replica().rivals()
                 .forEach(rival -> notes.add(Advice.rival(rival) + ". " + Advice.ONE_OF_TWO));
         var voters = parts.replicated().current().voters();
+        boolean hasLease = membership.lease().isHeld(membership.clock().nanos());
+        boolean needsForce = !hasLease && Pairs.peer(parts.replicated().current(), self.node()).isPresent();
         membership.stalePeers().forEach((node, why) -> {
             if (voters.allow(node) || voters.awaited(node).isPresent()) {
-                notes.add("node " + node + " says: " + why);
+                notes.add("node " + node + " says: " + why
+                        + (needsForce ? ". " + Advice.forceFirst(node) : ""));
             }
         });
         var waiting = state.waiting();
-        if (!waiting.isEmpty() && !membership.lease().isHeld(membership.clock().nanos())) {
+        if (!waiting.isEmpty() && !hasLease) {
             notes.add("this node does not go on alone yet: " + waiting);
         }
         return notes;

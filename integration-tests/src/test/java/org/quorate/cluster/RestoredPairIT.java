@@ -71,6 +71,26 @@ class RestoredPairIT {
         assertThat(test.crm(kept, "status").text()).doesNotContain("crm cluster replace");
     }
 
+    @Test
+    @Timeout(240)
+    void aPeerWithoutQuorumNamesTheStepsBeforeTheReplacement() throws IOException {
+        var kept = test.node("n1");
+        var restored = test.node("n2");
+        var folder = test.cluster().folder(restored).resolve("data").toString();
+        stop(kept);
+        awaitAloneWithData(restored);
+        assertThat(restored.exec("cp", "-a", folder, folder + ".copy").succeeded()).isTrue();
+        mend();
+        restored.kill9();
+        restored.revive();
+
+        assertThat(restored.exec("sh", "-c", "rm -r $0 && mv $0.copy $0", folder).succeeded()).isTrue();
+        assertThat(test.startDaemon(restored).waitFor(RECOVERY)).hasValue(1);
+
+        test.await("the peer names the first step", RECOVERY, () -> test.cluster().crm(kept, "status").text()
+                .replaceAll("\\s+", " ").contains("first type 'systemctl stop quorated' on n2"));
+    }
+
     private void stop(LabNode node) throws IOException {
         test.crm(node, "cluster", "stop");
         assertThat(test.cluster().daemon(node).waitFor(RECOVERY)).hasValue(0);

@@ -25,6 +25,12 @@ public final class Advice {
 
     private Advice() {}
 
+    /** What must come before the replacement of a node whose peer has no quorum without it. */
+    public static String forceFirst(NodeName refused) {
+        return "That needs quorum, so first type 'systemctl stop quorated' on " + refused
+                + ", and then 'crm cluster force-quorum' here";
+    }
+
     /** Says that a node is a rival. */
     public static String rival(NodeName node) {
         return "SPLIT CLUSTER: node " + node + " and this node have both gone on alone";
