@@ -8,6 +8,12 @@ sealed interface Breakdown {
     /** An entry could not be stored. */
     record WriteFailed(String why) implements Breakdown {}
 
+    /**
+     * Ratis has closed a replica that stood for election while its own list did not name it. Only one that is
+     * being added has such a list. Opened anew, it waits for a leader.
+     */
+    record NotAddedYet(String why) implements Breakdown {}
+
     /** Ratis has closed the replica. It gives no reason, and does so on a full disk too. */
     record ClosedItself(String why) implements Breakdown {}
 }

@@ -48,7 +48,8 @@ final class PeerRequests {
             case STAND -> CompletableFuture.completedFuture(
                     server.startLeaderElection(
                             admitted(StartLeaderElectionRequestProto.parseFrom(request), gate)));
-            case APPEND -> append(admitted(AppendEntriesRequestProto.parseFrom(request), gate));
+            case APPEND ->
+                append(committingOnlyItsOwn(admitted(AppendEntriesRequestProto.parseFrom(request), gate)));
             case SNAPSHOT -> CompletableFuture
                     .completedFuture(install(InstallSnapshotRequestProto.parseFrom(request), gate));
             case SUBMIT -> submit(ClientProtoUtils
@@ -85,6 +86,18 @@ final class PeerRequests {
             long flushed = division.getRaftLog().getFlushIndex();
             return reply.getMatchIndex() > flushed ? reply.toBuilder().setMatchIndex(flushed).build() : reply;
         });
+    }
+
+    /**
+     * A request without a previous entry vouches only for those that it carries. Ratis would commit one more,
+     * which may be a deposed leader's, and then refuse the right one for ever.
+     */
+    private static AppendEntriesRequestProto committingOnlyItsOwn(AppendEntriesRequestProto request) {
+        return request.hasPreviousLog()
+                ? request
+                : request.toBuilder()
+                        .setLeaderCommit(Math.min(request.getLeaderCommit(), request.getEntriesCount() - 1L))
+                        .build();
     }
 
     /** The log must not change while a snapshot is held against it. */

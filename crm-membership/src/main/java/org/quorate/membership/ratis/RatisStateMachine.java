@@ -269,7 +269,11 @@ final class RatisStateMachine extends BaseStateMachine {
      * stands for election: the others do not know it, and Ratis shuts it down silently.
      */
     void reportClosed(RaftPeerRole last) {
-        report(new Breakdown.ClosedItself(isStillPeer.getAsBoolean() && last != RaftPeerRole.CANDIDATE
+        if (!isStillPeer.getAsBoolean()) {
+            report(new Breakdown.NotAddedYet("this node's replica waits until the leader adds it"));
+            return;
+        }
+        report(new Breakdown.ClosedItself(last != RaftPeerRole.CANDIDATE
                 ? "the log has closed itself"
                 : "this voter was removed from the cluster, and its data folder can no longer be used; to "
                         + "add it again, type 'crm cluster add NODE LOG-ADDRESS HEARTBEAT-ADDRESS...' on a "
@@ -282,7 +286,7 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Sets the check for whether this server is still a peer. It selects the message when the log closes. */
+    /** Sets the check for whether this server is still a peer. It tells why the log has closed. */
     void setPeerCheck(BooleanSupplier stillPeer) {
         isStillPeer = stillPeer;
     }

@@ -137,7 +137,11 @@ final class ReplicaOpenings {
                 listener.failed(breakdown.why());
             } else if (opened.isDone()) {
                 withdraw();
-                noteFault(ofDisk.orElse(breakdown.why()));
+                if (breakdown instanceof Breakdown.NotAddedYet && ofDisk.isEmpty()) {
+                    listener.notice(breakdown.why());
+                } else {
+                    noteFault(ofDisk.orElse(breakdown.why()));
+                }
                 last.close();
                 inTurnAfter(TRY_AGAIN, this::reopen);
             }

@@ -32,6 +32,7 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.TestCluster.Node;
+import org.quorate.membership.ratis.PlayedLeader;
 import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
@@ -189,6 +190,22 @@ class LiveVoterChangeTest {
         await().during(Duration.ofSeconds(3)).atMost(TestCluster.LIMIT)
                 .until(() -> again.membership().log().leadership() instanceof Leadership.NoLeader
                         && again.membership().log().peers().isEmpty());
+    }
+
+    /** So it is for a node that returns to a pair, between its peer's going alone and its own admission. */
+    @Test
+    void aReplicaWhoseLeaderFallsSilentWhileItIsAddedWaitsForIt() throws IOException, LogStartFailed {
+        places.put(N4, new PeerSettings(List.of(FreePorts.next()), FreePorts.next(), MemberRole.NODE));
+        var n4 = startNew(N4, 1);
+
+        PlayedLeader.beginToAdd(VoterMarker.read(cluster.dataFolder(N4)), place(N4),
+                VoterMarker.read(cluster.dataFolder(N3)));
+
+        await().atMost(TestCluster.LIMIT).until(() -> n4.saw(MembershipEvent.LogFailed.class)
+                || n4.events().toString().contains("waits until the leader adds it"));
+        assertThat(n4.events()).noneMatch(MembershipEvent.LogFailed.class::isInstance);
+        addPeer(new LogPeer(N4, 1, place(N4)));
+        awaitSameLines();
     }
 
     /** Ratis itself checks only the group. */

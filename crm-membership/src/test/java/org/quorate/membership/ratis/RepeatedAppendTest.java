@@ -3,20 +3,18 @@ package org.quorate.membership.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.thirdparty.io.grpc.Channel;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A leader repeats entries that a slow follower is still writing. */
+/** A follower gets entries for places in its log that it has filled, or is still writing. */
 class RepeatedAppendTest {
 
     private static final long TERM = 1;
@@ -35,7 +33,8 @@ class RepeatedAppendTest {
             var log = voter.logOf(server);
             for (long first = 0; first < ROUNDS; first += 1 + newer) {
                 var once = server.appendEntriesAsync(voter.append(TERM, first, first));
-                var again = send(channel, voter.append(TERM, first, first + newer)).get(30, TimeUnit.SECONDS);
+                var again = PlayedLeader.send(channel, voter.append(TERM, first, first + newer)).get(30,
+                        TimeUnit.SECONDS);
 
                 assertThat(again.getResult()).isEqualTo(AppendResult.SUCCESS);
                 assertThat(again.getMatchIndex()).isLessThanOrEqualTo(log.getFlushIndex());
@@ -47,25 +46,19 @@ class RepeatedAppendTest {
         }
     }
 
-    private static CompletableFuture<AppendEntriesReplyProto> send(Channel channel,
-            AppendEntriesRequestProto request) {
-        var reply = new CompletableFuture<AppendEntriesReplyProto>();
-        var stream = RaftServerProtocolServiceGrpc.newStub(channel).appendEntries(new StreamObserver<>() {
+    @Test
+    void aNewLeaderReplacesTheFirstEntryOfADeposedOne(@TempDir Path data) throws Exception {
+        try (var server = voter.open(data, new BaseStateMachine())) {
+            server.start();
+            var requests = new PeerRequests(server).behind(_ -> Optional.empty());
+            var heartbeat = voter.append(TERM + 1, 0, -1).toBuilder().setLeaderCommit(0).build();
 
-            @Override
-            public void onNext(AppendEntriesReplyProto value) {
-                reply.complete(value);
+            for (var request : List.of(voter.append(TERM, 0, 0), heartbeat, voter.append(TERM + 1, 0, 0))) {
+                requests.reply(RaftMethod.APPEND.grpc().path(), request.toByteArray()).toCompletableFuture()
+                        .get(30, TimeUnit.SECONDS);
             }
 
-            @Override
-            public void onError(Throwable failure) {
-                reply.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onCompleted() {}
-        });
-        stream.onNext(request);
-        return reply;
+            assertThat(voter.logOf(server).getTermIndex(0).getTerm()).isEqualTo(TERM + 1);
+        }
     }
 }
