@@ -93,6 +93,14 @@ public final class PowerSwitch implements AutoCloseable {
         }
     }
 
+    /** The text of config-examples/mysql-drbd-pair, with this switch in place of its fence devices. */
+    public static String inThePairsExample() throws IOException {
+        return Files
+                .readString(
+                        ClusterUnderTest.HOME.resolve("config-examples/mysql-drbd-pair/mysql-drbd-pair.crm"))
+                .replaceAll("fence_ipmilan params .* lanplus=1", "fence_lab params");
+    }
+
     /** The handled requests in order. Each has action, node and plug, such as {@code reboot n1 left}. */
     public List<String> asked() {
         return List.copyOf(asked);

@@ -36,6 +36,11 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
             return this == DAEMON_KILLED || this == BOTH_KILLED || cutsPower();
         }
 
+        /** The others need a data folder or a library that only a new cluster can be given. */
+        boolean reachesVirtualMachines() {
+            return !hitsDisk() && this != RESTORED && this != CLOCK_STEP;
+        }
+
         boolean hitsDisk() {
             return this == DISK_FULL || this == DISK_READ_ONLY;
         }

@@ -12,7 +12,13 @@ import java.util.Locale;
 record Chore(Kind kind, String target, Duration at) {
 
     enum Kind {
-        NOTHING, MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, ROTATE_KEYS, JOIN, UPGRADE
+
+        NOTHING, MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, ROTATE_KEYS, JOIN, UPGRADE;
+
+        /** Whether it leaves the cluster fit for another round. */
+        boolean canBeRepeated() {
+            return this != DELETE && this != JOIN;
+        }
     }
 
     /** The machine that joins as an arbiter: the lab's client. */

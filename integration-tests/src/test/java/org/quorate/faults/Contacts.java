@@ -13,8 +13,6 @@ import org.quorate.faults.RoundRecord.Struck;
  */
 final class Contacts {
 
-    /** From the start of a daemon until it votes again, on a busy machine. */
-    static final long REJOINING = 15 * Micros.SECOND;
     private static final long STEP = 10_000;
     /** The kernel reports a carrier up to a second late, and then asks for its neighbours anew. */
     private static final long CARRIER = 2 * Micros.SECOND;
@@ -151,7 +149,7 @@ final class Contacts {
     /** When the last daemon that started on the node after that moment has rejoined. */
     private long back(String node, long since) {
         return seen.daemons().stream().filter(run -> run.node().equals(node) && run.started() > since)
-                .mapToLong(run -> run.started() + REJOINING).max().orElse(since);
+                .mapToLong(run -> run.started() + seen.round().machine().rejoining()).max().orElse(since);
     }
 
     private List<String> others(String node) {

@@ -40,7 +40,8 @@ class CrowdTrial {
                     .mapToObj(each -> new Blow(Blow.Kind.DAEMON_STALLED, "n1", 0, RECOVERY.multipliedBy(each),
                             Duration.ofSeconds(1)))
                     .toList();
-            var result = play(new StormRound(round, StormShape.THREE, CROWDED, stalls, NO_CHORE));
+            var result = play(
+                    new StormRound(StormRound.SCRIPTED, StormShape.THREE, CROWDED, stalls, NO_CHORE));
             result.marginsWithAtLeast(RUNNING).forEach(margins::accept);
             ProgressPrinter.say("stalls with " + RUNNING + " or more resources up: " + margins.getCount()
                     + ", least margin: " + Micros.asSeconds(margins.getMin()));
@@ -57,7 +58,8 @@ class CrowdTrial {
                     Duration.ofMillis(millis)));
         }
 
-        var result = play(new StormRound(0, StormShape.THREE, CROWDED, blackouts, NO_CHORE));
+        var result = play(
+                new StormRound(StormRound.SCRIPTED, StormShape.THREE, CROWDED, blackouts, NO_CHORE));
 
         assertUntouched(result, "8 blackouts of 0.2 to 3 s");
     }
@@ -69,7 +71,7 @@ class CrowdTrial {
                 new Blow(Blow.Kind.POWER_LOSS, "arbiter", 0, Duration.ZERO, length.plus(BETWEEN)),
                 new Blow(Blow.Kind.LOSS, "n1", 10, BETWEEN.dividedBy(2), length));
 
-        var result = play(new StormRound(0, StormShape.ARBITER, CROWDED, faults, NO_CHORE));
+        var result = play(new StormRound(StormRound.SCRIPTED, StormShape.ARBITER, CROWDED, faults, NO_CHORE));
 
         assertUntouched(result, "10 % loss with one voter down, for 5 minutes");
     }

@@ -11,7 +11,8 @@ final class HealingJudge {
 
     /** The time from the end of the last fault. The cluster waits a minute for a node that is restarting. */
     static Duration limit(StormRound round) {
-        return Duration.ofMinutes(round.hasRestart() ? 2 : 1).plusMillis(300L * round.machine().resources());
+        return Duration.ofMinutes(round.machine().slowness() + (round.hasRestart() ? 1L : 0L))
+                .plusMillis(300L * round.machine().resources());
     }
 
     /**

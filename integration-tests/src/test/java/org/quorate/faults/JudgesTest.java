@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.faults.RoundRecord.DaemonRun;
@@ -29,6 +30,7 @@ class JudgesTest {
     private final List<DaemonRun> daemons = new ArrayList<>();
     private final List<Sign> signs = new ArrayList<>();
     private StormShape shape = StormShape.THREE;
+    private StormMachine machine = new StormMachine(0, 8, List.of());
     private Chore chore = new Chore(Chore.Kind.NOTHING, "", Duration.ZERO);
 
     private void strike(Blow.Kind kind, String node, long from, long until) {
@@ -72,7 +74,7 @@ class JudgesTest {
     }
 
     private RoundRecord seen() {
-        var round = new StormRound(1, shape, new StormMachine(0, 8, List.of()), List.of(), chore);
+        var round = new StormRound(1, shape, machine, List.of(), chore);
         return new RoundRecord(round, new Period(0, END * 1000), blows, new Period(0, RoundRecord.NEVER),
                 shots,
                 daemons, wire(), signs);
@@ -244,5 +246,27 @@ class JudgesTest {
     void theJudgesShareNoCodeWithTheProduct(String name) throws IOException {
         assertThat(Files.readString(Path.of("src/test/java/org/quorate/faults", name + ".java")))
                 .doesNotContainPattern("org\\.quorate\\.(?!faults)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BLACKOUT, 4000, false", "BLACKOUT, 8000, true", "GUARDIAN_STALLED, 16000, true",
+            "GUARDIAN_KILLED, 16000, false", "TCP_CUT, 16000, false"})
+    void aWatchdogMayResetOnlyAfterTheGraceOrWithoutAGuardian(Blow.Kind kind, long length,
+            boolean isAllowed) {
+        shape = StormShape.ARBITER;
+        machine = StormMachine.OF_A_DATABASE;
+        strike(kind, "n1", 1000, 1000 + length);
+        shots.add(new Shot("n1", 15 * Micros.SECOND, Shot.Means.WATCHDOG));
+
+        assertThat(harm()).isEqualTo(isAllowed ? List.of() : List.of("n1 was reset at 15.000 s"));
+    }
+
+    @Test
+    void twoPrimariesAreTwoOwners() {
+        machine = StormMachine.OF_A_DATABASE;
+        runs("primary", "n1", 0, 9000);
+        runs("primary", "n2", 8800, END);
+
+        assertThat(twoOwners()).containsExactly("primary ran on n1 and on n2 from 8.800 s to 9.000 s");
     }
 }

@@ -36,7 +36,8 @@ final class NoHarmJudge {
     List<String> objections() {
         var found = new ArrayList<String>();
         seen.shots().stream().filter(shot -> !isEarned(shot))
-                .forEach(shot -> found.add(shot.node() + " was fenced at " + seen.when(shot.at())));
+                .forEach(shot -> found
+                        .add(shot.node() + " was " + shot.how() + " at " + seen.when(shot.at())));
         seen.daemons().stream().filter(run -> run.ended() != RoundRecord.NEVER && !mayEnd(run))
                 .forEach(run -> found.add("the daemon of " + run.node() + " ended with status " + run.status()
                         + " at " + seen.when(run.ended())));
@@ -56,6 +57,9 @@ final class NoHarmJudge {
 
     /** The node was lost, its grace is over, and the faults took a good part of that grace. */
     private boolean isEarned(Shot shot) {
+        if (shot.means() == Shot.Means.WATCHDOG) {
+            return isPastGrace(shot.node(), shot.at()) || isUnfed(shot);
+        }
         var shape = seen.round().shape();
         // In a pair the shooter must be able to take over.
         boolean isInVain = shape.isPair()
@@ -64,6 +68,18 @@ final class NoHarmJudge {
                 && lost(shot.node()).stream().allMatch(period -> period.from() > seen.chore().from() + GRACE);
         return !isInVain && lost(shot.node()).stream().anyMatch(
                 period -> period.from() + GRACE <= shot.at() && period.from() + GRACE / 2 <= contacts.calm());
+    }
+
+    /** Under a watchdog, a node that has had no lease for its grace must assume that another takes over. */
+    private boolean isPastGrace(String node, long moment) {
+        return atRisk(node).stream()
+                .anyMatch(period -> period.length() >= GRACE && period.from() + GRACE <= moment);
+    }
+
+    /** A watchdog exists to reset a machine whose guardian cannot act. */
+    private boolean isUnfed(Shot reset) {
+        return seen.blowsAt(reset.node()).stream().anyMatch(struck -> struck.possibly().has(reset.at())
+                && List.of(Blow.Kind.GUARDIAN_STALLED, Blow.Kind.BOTH_KILLED).contains(struck.blow().kind()));
     }
 
     private boolean mayEnd(DaemonRun run) {
@@ -82,7 +98,7 @@ final class NoHarmJudge {
             // The daemon refuses to start.
             case RESTORED -> run.status() == 1 && run.started() > possibly.from();
             case DISK_FULL, DISK_READ_ONLY -> run.status() == 1 && wasThere
-                    && run.started() > possibly.from() - Contacts.REJOINING
+                    && run.started() > possibly.from() - seen.round().machine().rejoining()
                     && run.started() > seen.storm().from();
             default -> false;
         };
@@ -96,13 +112,14 @@ final class NoHarmJudge {
             return true;
         }
         boolean isYoung = run.from() > seen.storm().from() && atRisk(run.node()).stream()
-                .anyMatch(period -> run.from() > period.from() - STARTING && endsIn(run, period));
+                .anyMatch(period -> run.from() > period.from() - STARTING * seen.round().machine().slowness()
+                        && endsIn(run, period));
         // The owners in a pair keep everything without a lease.
         boolean isKept = seen.round().shape().isPair() && !seen.hasGrown(run.until());
         return switch (kind) {
             case PAUSED -> isYoung || (!isKept && endsIn(run, lost(run.node())));
             case STOPPED, ADDRESS -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
-            case DATA -> isYoung;
+            case DATA -> isYoung || (seen.round().hasWatchdogs() && isPastGrace(run.node(), run.until()));
             case AT_LEAST_ONE -> isAlsoElsewhere(run)
                     || (!isLastOfTwo(run) && (isYoung || (!isKept && endsIn(run, lost(run.node())))));
         };
@@ -121,6 +138,7 @@ final class NoHarmJudge {
     private boolean wasAsked(Running run) {
         long end = run.until() + GONE;
         return seen.wasAsked(Chore.Kind.MOVE, run.resource(), end)
+                || seen.wasAsked(Chore.Kind.MOVE, StormService.DATABASE_GROUP, end)
                 || seen.wasAsked(Chore.Kind.DELETE, run.resource(), end)
                 || seen.wasAsked(Chore.Kind.STANDBY, run.node(), end);
     }
@@ -135,13 +153,14 @@ final class NoHarmJudge {
                         && shot.at() <= life.until() + GONE);
     }
 
-    private static boolean endsIn(Running run, List<Period> troubles) {
+    private boolean endsIn(Running run, List<Period> troubles) {
         return troubles.stream().anyMatch(trouble -> endsIn(run, trouble));
     }
 
     /** A node that was lost may learn much later that its resource was given away. */
-    private static boolean endsIn(Running run, Period trouble) {
-        return trouble.from() <= run.until() + GONE && run.from() <= trouble.until() + Contacts.REJOINING;
+    private boolean endsIn(Running run, Period trouble) {
+        return trouble.from() <= run.until() + GONE
+                && run.from() <= trouble.until() + seen.round().machine().rejoining();
     }
 
     /** Whether the cluster has just stopped a second copy, so that it has stopped both. */

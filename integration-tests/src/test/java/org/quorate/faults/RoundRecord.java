@@ -32,8 +32,21 @@ record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period ch
      */
     record Struck(Blow blow, Period possibly, Period certainly) {}
 
-    /** The fence device has begun to turn a node off. */
-    record Shot(String node, long at) {}
+    /** The fence device has begun to turn a node off, or its watchdog has reset it. */
+    record Shot(String node, long at, Means means) {
+
+        enum Means {
+            DEVICE, WATCHDOG
+        }
+
+        Shot(String node, long at) {
+            this(node, at, Means.DEVICE);
+        }
+
+        String how() {
+            return means == Means.DEVICE ? "fenced" : "reset";
+        }
+    }
 
     /** @param ended {@link #NEVER} if the daemon still runs, or lost its power */
     record DaemonRun(String node, long started, long ended, int status) {

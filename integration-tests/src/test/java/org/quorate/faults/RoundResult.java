@@ -67,7 +67,7 @@ final class RoundResult {
     }
 
     Path folder() {
-        return Path.of("target/storm", seen.round().seed() + "-" + seen.round().shape()).toAbsolutePath();
+        return Path.of("target/storm", seen.round().shapeName() + "_" + seen.round().seed()).toAbsolutePath();
     }
 
     /** One line for a round that has passed, and else its story. */
@@ -101,7 +101,7 @@ final class RoundResult {
         var lines = new ArrayList<>(told);
         seen.blows().forEach(struck -> lines.add(new Line(struck.possibly().from(),
                 "FAULT " + struck.blow() + ", until " + seen.when(struck.possibly().until()))));
-        seen.shots().forEach(shot -> lines.add(new Line(shot.at(), shot.node() + " is fenced")));
+        seen.shots().forEach(shot -> lines.add(new Line(shot.at(), shot.node() + " is " + shot.how())));
         for (var run : seen.daemons()) {
             if (run.started() > seen.storm().from()) {
                 lines.add(new Line(run.started(), run.node() + ": the daemon starts"));

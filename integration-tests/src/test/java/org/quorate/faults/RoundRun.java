@@ -17,11 +17,10 @@ import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
 import org.quorate.faults.RoundResult.Line;
 
-/** Plays one round on a new cluster, and hands what was seen to the judges. */
+/** Plays one round, and hands what was seen to the judges. */
 final class RoundRun {
 
     private static final Duration CALL = Duration.ofSeconds(5);
-    private static final Duration LOOK = Duration.ofMillis(500);
     private static final Pattern SETTLED = Pattern.compile("\"settled\": ?true");
     private static final Pattern ABSENT = Pattern.compile("\"presence\": ?\"(?!member)");
 
@@ -33,6 +32,7 @@ final class RoundRun {
     private volatile Period chore = new Period(RoundRecord.NEVER, RoundRecord.NEVER);
     /** What the operator has stopped before this moment is none of the judges' business. */
     private long judgedFrom;
+    private final long created = Micros.now();
 
     private RoundRun(StormRound round, StormCluster cluster) {
         this.round = round;
@@ -54,19 +54,26 @@ final class RoundRun {
      */
     static RoundResult play(StormRound round, ClusterUnderTest.Preparation plant, String planted,
             Duration healing) throws IOException, InterruptedException {
-        try (var cluster = new StormCluster(round, plant)) {
+        try (var cluster = new CanaryCluster(round, plant)) {
             cluster.switchOn();
-            var result = new RoundRun(round, cluster).play(planted, healing);
-            if (!result.hasPassed()) {
-                cluster.keep(result.folder());
-                Files.writeString(result.folder().resolve("story.txt"), result.story());
-            }
-            return result;
+            var run = new RoundRun(round, cluster);
+            return run.play(run.configure(cluster.configuration(planted)), healing);
         }
     }
 
-    private RoundResult play(String planted, Duration healing) throws IOException, InterruptedException {
-        var unhealed = configure(planted);
+    /** Plays the first round of a database's machines, or the one after a round that has passed. */
+    static RoundResult play(StormRound round, DatabaseCluster cluster)
+            throws IOException, InterruptedException {
+        var run = new RoundRun(round, cluster);
+        var unready = cluster.hasServed() ? List.<String>of() : run.configure(cluster.configuration());
+        run.judgedFrom = Micros.now() - NoHarmJudge.GONE;
+        return run.play(unready, HealingJudge.limit(round));
+    }
+
+    /** @param unready what is wrong before any fault */
+    private RoundResult play(List<String> unready, Duration healing)
+            throws IOException, InterruptedException {
+        var unhealed = unready;
         for (var blow : round.blows()) {
             if (blow.kind() == Blow.Kind.RESTORED && unhealed.isEmpty()) {
                 unhealed = takeSnapshot(blow);
@@ -81,40 +88,27 @@ final class RoundRun {
             unhealed = await(healing, this::recover);
         }
         var storm = new Period(begun, Micros.now());
-        var seen = new RoundRecord(round, storm, List.copyOf(blows), chore, cluster.shots(),
-                RoundRecord.DaemonRun.read(read("daemons")).stream().filter(run -> run.ended() > judgedFrom)
-                        .toList(),
-                RoundRecord.Heartbeat.read(read("wire")),
-                Sign.read(read("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
-        if (!read("wire.log").isEmpty() || seen.wire().isEmpty()) {
-            throw new IOException("the tap of the switch has failed: " + read("wire.log"));
+        var seen = new RoundRecord(round, storm, List.copyOf(blows), chore,
+                cluster.shots().stream().filter(shot -> shot.at() > created).toList(),
+                RoundRecord.DaemonRun.read(cluster.trace("daemons")).stream()
+                        .filter(run -> run.ended() > judgedFrom).toList(),
+                cluster.wire(),
+                Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
+        var result = new RoundResult(seen, lines, unhealed, storm.until() - calm);
+        if (!result.hasPassed()) {
+            cluster.keep(result.folder());
+            Files.writeString(result.folder().resolve("story.txt"), result.story());
         }
-        return new RoundResult(seen, lines, unhealed, storm.until() - calm);
-    }
-
-    private String read(String trace) throws IOException {
-        return Files.readString(cluster.file(trace));
+        return result;
     }
 
     /** Loads the resources and waits until they run. Returns what is wrong if they do not. */
-    private List<String> configure(String planted) throws IOException {
-        var text = new StringBuilder("rsc_defaults resource-stickiness=1000\n" + planted);
-        if (round.machine().has(StormMachine.Trait.NO_REAL_TIME)) {
-            text.append("property failure-detection=2s\n");
-        }
-        if (round.shape().hasFenceDevice()) {
-            text.append("primitive power stonith:fence_lab params pcmk_host_list=")
-                    .append(String.join(",", round.shape().dataNodes())).append('\n');
-        }
-        // Together the services wake about 2,000 times a second at most.
-        int tickMs = Math.max(5, round.machine().resources() / 2);
-        round.services().forEach(service -> text.append(service.definition(StormCluster.FOLDER, tickMs)));
-        Files.writeString(cluster.file("storm.crm"), text);
+    private List<String> configure(String file) throws IOException {
         var limit = HealingJudge.limit(round);
         var wrong = await(limit, this::unsettled);
         if (wrong.isEmpty()) {
             var said = cluster.type(cluster.lab().node("n2"), limit,
-                    List.of("crm", "-F", "configure", "load", "update", StormCluster.FOLDER + "/storm.crm"));
+                    List.of("crm", "-F", "configure", "load", "update", file));
             wrong = said.succeeded() ? await(limit, () -> unhealthy(all())) : List.of(said.text());
         }
         return wrong.stream().map(each -> "before any fault, " + each).toList();
@@ -162,8 +156,8 @@ final class RoundRun {
             var work = threads.submit(after(round.chore().at(), this::doChore));
             // A bad disk and a cut of the log show only when something is written.
             while (!faults.stream().allMatch(Future::isDone)) {
-                commit(cluster.lab().node("n2"), Duration.ofSeconds(1));
-                Lasting.atLeast(LOOK);
+                commit(cluster.lab().node("n2"), Duration.ofSeconds(round.machine().slowness()));
+                pause();
             }
             for (var fault : faults) {
                 fault.get();
@@ -190,18 +184,22 @@ final class RoundRun {
         };
     }
 
+    /** Commits are tried only when they matter, because they keep slow machines from their recovery. */
     private List<String> recover() throws IOException {
         operator.followAdvice();
-        var wrong = new ArrayList<String>();
-        cluster.machines().stream().filter(node -> !commit(node, CALL))
-                .forEach(node -> wrong.add(node.name() + " commits nothing"));
+        var wrong = new ArrayList<>(operator.hasFinished() ? List.<String>of() : uncommitting());
         if (wrong.isEmpty() && !operator.finish()) {
             wrong.add("the operator cannot finish: " + round.chore());
         }
         wrong.addAll(
                 unhealthy(
                         all().stream().filter(name -> !round.chore().is(Chore.Kind.DELETE, name)).toList()));
-        return wrong;
+        return wrong.isEmpty() ? uncommitting() : wrong;
+    }
+
+    private List<String> uncommitting() {
+        return cluster.machines().stream().filter(node -> !commit(node, CALL))
+                .map(node -> node.name() + " commits nothing").toList();
     }
 
     private List<String> all() {
@@ -210,7 +208,7 @@ final class RoundRun {
 
     private List<String> unhealthy(List<String> wanted) throws IOException {
         var wrong = new ArrayList<>(unsettled());
-        wrong.addAll(HealingJudge.objections(wanted, cluster.signsSince(Micros.now() - NoHarmJudge.GONE)));
+        wrong.addAll(cluster.unhealthy(wanted));
         return wrong;
     }
 
@@ -241,14 +239,19 @@ final class RoundRun {
     }
 
     /** Looks until nothing is wrong, or the time is over. Returns what was wrong at the last look. */
-    private static List<String> await(Duration limit, Inspection inspection) throws IOException {
+    private List<String> await(Duration limit, Inspection inspection) throws IOException {
         long end = Micros.now() + Micros.of(limit);
         var wrong = inspection.objections();
         while (!wrong.isEmpty() && Micros.now() < end) {
-            Lasting.atLeast(LOOK);
+            pause();
             wrong = inspection.objections();
         }
         return wrong;
+    }
+
+    /** Each look takes time from the nodes. */
+    private void pause() {
+        Lasting.atLeast(Duration.ofMillis(500).multipliedBy(round.machine().slowness()));
     }
 
     private void tell(String what) {

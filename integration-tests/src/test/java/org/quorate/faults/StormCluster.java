@@ -1,88 +1,63 @@
 package org.quorate.faults;
 
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
-import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Output;
-import org.quorate.faults.StormMachine.Trait;
 
 /**
- * The machines of one round. A node that gets power boots by itself, and a supervisor runs its daemon as
- * systemd would. The traces lie outside the nodes, so no fault reaches them.
+ * The machines that a storm hits. A node that gets power boots by itself, and a supervisor runs its daemon as
+ * systemd would.
  */
-final class StormCluster implements AutoCloseable {
+abstract sealed class StormCluster implements AutoCloseable permits CanaryCluster, DatabaseCluster {
 
-    /** The programs and traces. All nodes and the lab's holder see it. */
-    static final String FOLDER = NamespaceLab.SHARED + "/storm";
-    private static final List<String> PROGRAMS = List.of("canary.pl", "addresses.pl", "wire.pl", "unit.pl",
-            "evict.pl", "bad-disk.c", "boot.sh");
+    static final Duration BOOT_LIMIT = Duration.ofMinutes(3);
     private static final Duration LOOK = Duration.ofMillis(100);
-    private static final Duration BOOT_LIMIT = Duration.ofMinutes(3);
-    /** More than the signs of five seconds, in bytes. */
-    private static final int RECENT = 1 << 20;
 
-    private final StormRound round;
     private final ClusterUnderTest test;
     private final NamespaceLab lab;
     private final PowerSwitch power;
-    private final Path pages;
-    private final ClusterUnderTest.Preparation plant;
     private final List<LabNode> machines = new CopyOnWriteArrayList<>();
     private final Thread firmware = Thread.ofPlatform().daemon().name("firmware")
             .unstarted(this::keepBooting);
     private volatile boolean hasEnded;
 
-    /** @param plant runs on each node before it boots, to plant a bug */
-    StormCluster(StormRound round, ClusterUnderTest.Preparation plant) throws IOException {
-        this.round = round;
-        this.plant = plant;
-        test = ClusterUnderTest.setUp(round.shape().dataNodes(),
-                round.shape() == StormShape.ARBITER ? List.of("arbiter") : List.of());
+    StormCluster(ClusterUnderTest test) {
+        this.test = test;
         lab = (NamespaceLab) test.lab();
         power = new PowerSwitch(lab);
-        pages = Path.of("target/storm/pages-" + ProcessHandle.current().pid()).toAbsolutePath();
     }
 
-    /** Gives each node a data folder of its own size, taps the switch, and boots the nodes. */
-    void switchOn() throws IOException {
-        if (!lab.hasCgroups()) {
-            throw new IOException("a storm needs root and a writable cgroup v2 mount");
-        }
-        lab.runInHolder("mkdir " + FOLDER + "; cd " + FOLDER + "; touch signs daemons; chmod 666 signs");
-        for (var program : PROGRAMS) {
-            Files.writeString(file(program), BundledScript.of(StormCluster.class, program));
-        }
-        lab.runInHolder("cd " + FOLDER + "; perl wire.pl </dev/null >wire 2>wire.log &");
-        if (hasBadDisk()) {
-            long syncMs = round.machine().has(Trait.SLOW_DISK) ? StormMachine.SLOW_SYNC.toMillis() : 0;
-            lab.runInHolder("cd " + FOLDER + "; gcc -O2 -Wall -Werror -shared -fPIC -o bad-disk.so bad-disk.c"
-                    + " -DSYNC_MS=" + syncMs);
-        }
-        for (var node : lab.nodes()) {
-            node.kill9();
-            lab.runInHolder("cd " + data(node) + "; mount -t tmpfs -o size=48m,mode=700 data \"$PWD\";"
-                    + " cp -a . \"$PWD\"");
-            node.revive();
-            add(node);
-        }
-        firmware.start();
-    }
+    /** Boots the node if it has power and has not booted yet. The lab's lock keeps the power on meanwhile. */
+    abstract void bootIfDue(LabNode node) throws IOException;
+
+    abstract boolean hasBooted(LabNode node);
+
+    /** The whole text of the trace "signs" or "daemons". */
+    abstract String trace(String name) throws IOException;
+
+    abstract List<RoundRecord.Heartbeat> wire() throws IOException;
+
+    /** What is wrong with these resources now. */
+    abstract List<String> unhealthy(List<String> wanted) throws IOException;
 
     /** Boots a machine whose settings are in place, now and after each power loss. */
     void add(LabNode node) throws IOException {
         boot(node);
         machines.add(node);
+        if (machines.size() == lab.nodes().size()) {
+            firmware.start();
+        }
     }
 
     private void keepBooting() {
@@ -90,7 +65,7 @@ final class StormCluster implements AutoCloseable {
             for (var node : machines) {
                 try {
                     boot(node);
-                } catch (IOException e) {
+                } catch (IOException | IllegalStateException e) {
                     ProgressPrinter.say(node.name() + " did not boot: " + e.getMessage());
                 }
             }
@@ -98,49 +73,12 @@ final class StormCluster implements AutoCloseable {
         }
     }
 
-    /**
-     * The lab's lock keeps the power on meanwhile. Only the first boot has the crowd, which takes seconds.
-     */
     private void boot(LabNode node) throws IOException {
         synchronized (lab) {
-            if (hasEnded || !node.isAlive() || hasBooted(node)) {
-                return;
-            }
-            PowerSwitch.install(node);
-            if (round.has(Blow.Kind.CLOCK_STEP, node.name())) {
-                WallClock.install(node);
-            }
-            plant.prepare(node);
-            int crowd = node.name().equals("n1") && !machines.contains(node) ? round.machine().crowd() : 0;
-            var words = new ArrayList<>(List.of("sh", FOLDER + "/boot.sh", node.name(),
-                    ClusterUnderTest.HOME.toString(), Integer.toString(crowd)));
-            words.addAll(traits(node));
-            if (!node.exec(words, BOOT_LIMIT).succeeded()) {
-                throw new IOException(Files.readString(node.seenFromHere(node.disk().resolve("boot.log"))));
+            if (!hasEnded) {
+                bootIfDue(node);
             }
         }
-    }
-
-    boolean hasBooted(LabNode node) {
-        return Files.exists(node.seenFromHere(Path.of("/run/booted")));
-    }
-
-    private List<String> traits(LabNode node) {
-        boolean isFirst = node.name().equals("n1");
-        var words = new ArrayList<>(round.machine().traits().stream()
-                .filter(trait -> isFirst || trait != Trait.BUSY).map(Trait::name).toList());
-        if (isFirst && round.machine().has(Trait.EVICTING)) {
-            words.add("PAGES=" + pages);
-        }
-        if (hasBadDisk() && lab.nodes().contains(node)) {
-            words.add("BAD_DISK");
-        }
-        return words;
-    }
-
-    private boolean hasBadDisk() {
-        return round.machine().has(Trait.SLOW_DISK)
-                || round.blows().stream().anyMatch(blow -> blow.kind() == Blow.Kind.DISK_READ_ONLY);
     }
 
     ClusterUnderTest test() {
@@ -174,12 +112,17 @@ final class StormCluster implements AutoCloseable {
         var command = new ArrayList<>(List.of("env", "QUORATE_SETTINGS=" + settings(node),
                 "PATH=" + ClusterUnderTest.HOME.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin", "timeout",
                 "--signal=KILL", Long.toString(limit.toSeconds())));
+        environment(node).forEach((name, value) -> command.add(1, name + "=" + value));
         command.addAll(words);
         try {
             return node.exec(command, limit.multipliedBy(2));
         } catch (IOException | IllegalStateException e) {
             return new Output(-1, String.valueOf(e.getMessage()));
         }
+    }
+
+    static Map<String, String> environment(LabNode node) {
+        return node instanceof MachineNode ? MachineNode.FOR_JAVA : Map.of();
     }
 
     Path settings(LabNode node) {
@@ -194,23 +137,6 @@ final class StormCluster implements AutoCloseable {
         return type(node, limit, words);
     }
 
-    Path file(String name) {
-        return lab.seenFromHere(Path.of(FOLDER, name));
-    }
-
-    List<Sign> signsSince(long moment) throws IOException {
-        try (var trace = new RandomAccessFile(file("signs").toFile(), "r")) {
-            long length = trace.length();
-            var bytes = new byte[(int) Math.min(length, RECENT)];
-            trace.seek(length - bytes.length);
-            trace.readFully(bytes);
-            var text = new String(bytes, StandardCharsets.UTF_8);
-            return Sign.read(text.substring(text.indexOf('\n') + 1)).stream()
-                    .filter(sign -> sign.at() >= moment)
-                    .toList();
-        }
-    }
-
     List<RoundRecord.Shot> shots() {
         return power.shots().stream().map(shot -> new RoundRecord.Shot(shot.node(), shot.begunNanos() / 1000))
                 .toList();
@@ -219,9 +145,11 @@ final class StormCluster implements AutoCloseable {
     /** Copies the traces and each node's logs. */
     void keep(Path folder) throws IOException {
         Files.createDirectories(folder);
-        lab.runInHolder("cd " + FOLDER + "; cp signs wire daemons '" + folder + "'");
+        for (var name : List.of("signs", "daemons")) {
+            Files.writeString(folder.resolve(name), trace(name));
+        }
         for (var node : machines) {
-            lab.runInHolder("cd /run/lab/" + node.name() + "; cat boot.log quorated.log >'" + folder + "/"
+            lab.runInHolder("cd /run/lab/" + node.name() + "; cat ./*.log >'" + folder + "/"
                     + node.name() + ".log'");
             Files.writeString(folder.resolve(node.name() + "-end.txt"), type(node, Duration.ofSeconds(10),
                     List.of("sh", "-c", "cat /run/quorate/guardian.log; crm status")).text());
@@ -234,14 +162,6 @@ final class StormCluster implements AutoCloseable {
             hasEnded = true;
             power.close();
             test.close();
-        }
-        if (Files.exists(pages)) {
-            try (var copies = Files.newDirectoryStream(pages)) {
-                for (var copy : copies) {
-                    Files.delete(copy);
-                }
-            }
-            Files.delete(pages);
         }
     }
 }

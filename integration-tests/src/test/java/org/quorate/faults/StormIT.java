@@ -43,11 +43,12 @@ class StormIT {
         assumeTrue(System.getProperty("user.name").equals("root"), "a storm needs root");
     }
 
-    /** Three nodes, an arbiter and a pair. A change of the draw gives these seeds other rounds. */
+    /** One round of each shape. A change of the draw gives these seeds other rounds. */
     @Listed("fault scenario")
     @ParameterizedTest(name = "storm {0}: {1}")
     @CsvSource({"40, a silent and stalled node among 5000 processes",
-            "245, a lost arbiter and a stalled guardian", "102, a power loss on a bad link"})
+            "245, a lost arbiter and a stalled guardian", "102, a power loss on a bad link",
+            "71, a fenced node that returns to its pair"})
     void noJudgeObjects(long seed, String about) throws IOException, InterruptedException {
         var result = RoundRun.play(StormRound.draw(seed, StormShape.of(seed)));
 

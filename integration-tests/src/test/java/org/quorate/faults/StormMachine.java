@@ -18,10 +18,15 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
         /** n1's daemon loses the pages of the JVM's files once a second. */
         EVICTING,
         /** Each sync of a log takes {@link StormMachine#SLOW_SYNC} longer. */
-        SLOW_DISK, NO_REAL_TIME, NO_CGROUP
+        SLOW_DISK, NO_REAL_TIME, NO_CGROUP,
+        /** The data nodes have kernels of their own, and run MySQL on DRBD. No seed draws this. */
+        VIRTUAL
     }
 
     static final Duration SLOW_SYNC = Duration.ofMillis(100);
+    /** Such a machine has one processor, so its daemon takes no real-time priority. */
+    static final StormMachine OF_A_DATABASE = new StormMachine(0, 2,
+            List.of(Trait.NO_REAL_TIME, Trait.VIRTUAL));
 
     StormMachine {
         traits = List.copyOf(traits);
@@ -31,6 +36,20 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
         return traits.contains(trait);
     }
 
+    boolean isVirtual() {
+        return has(Trait.VIRTUAL);
+    }
+
+    /** By how much its faults are longer, and the times that a start or a recovery may take. */
+    int slowness() {
+        return isVirtual() ? 4 : 1;
+    }
+
+    /** The microseconds from the start of a daemon until it votes again, on a busy machine. */
+    long rejoining() {
+        return 15 * Micros.SECOND * slowness();
+    }
+
     /** The failure-detection in microseconds: the default, or what docs/timing.md asks for. */
     long detection() {
         return has(Trait.NO_REAL_TIME) ? 2 * Micros.SECOND : Micros.SECOND / 2;
@@ -38,6 +57,9 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     @Override
     public String toString() {
+        if (isVirtual()) {
+            return "MySQL on DRBD";
+        }
         return resources + " resources, " + crowd + " other processes" + traits.stream()
                 .map(trait -> ", " + trait.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                 .collect(Collectors.joining());

@@ -17,7 +17,6 @@ import org.quorate.crmsh.lab.Output;
  */
 final class StormOperator {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofMillis(200);
     private static final String UNIT_STOPPED = "/run/unit-stopped";
     private static final Pattern REJOIN = Pattern.compile("quorated rejoin --number \\d+");
@@ -27,6 +26,7 @@ final class StormOperator {
     private final StormCluster cluster;
     private final StormRound round;
     private final Chore chore;
+    private final Duration patience;
     private final Consumer<String> story;
     private volatile boolean isFinished;
     private Optional<String> setUp = Optional.empty();
@@ -38,6 +38,7 @@ final class StormOperator {
         this.round = round;
         this.chore = round.chore();
         this.story = story;
+        patience = Duration.ofSeconds(20).multipliedBy(round.machine().slowness());
     }
 
     /** Shuts a node's daemon down, as for a repair. */
@@ -55,7 +56,7 @@ final class StormOperator {
     }
 
     private void require(LabNode node, String script) throws IOException {
-        var said = cluster.type(node, PATIENCE.multipliedBy(9), List.of("sh", "-c", script));
+        var said = cluster.type(node, patience.multipliedBy(9), List.of("sh", "-c", script));
         tell(node, script, said);
         if (!said.succeeded()) {
             throw new IOException("before any fault, " + script + " has failed: " + said.text());
@@ -94,19 +95,23 @@ final class StormOperator {
         return isFinished;
     }
 
+    boolean hasFinished() {
+        return isFinished;
+    }
+
     private boolean isDeleted() {
-        var cib = cluster.call(desk(), PATIENCE, "/v1/cib");
+        var cib = cluster.call(desk(), patience, "/v1/cib");
         return cib.succeeded() && !cib.text().contains("\"" + chore.target() + "-home\"");
     }
 
     /** The call that {@code crm cluster restart} makes. The supervisor starts the new daemon. */
     private boolean restart(LabNode node) {
-        var said = cluster.call(node, PATIENCE, "/v1/cluster/restart", "--data", "{\"wait\": \"15s\"}");
+        var said = cluster.call(node, patience, "/v1/cluster/restart", "--data", "{\"wait\": \"15s\"}");
         tell(node, "restart", said);
-        long end = Micros.now() + Micros.of(PATIENCE);
+        long end = Micros.now() + Micros.of(patience);
         while (said.succeeded() && Micros.now() < end) {
-            Lasting.atLeast(LOOK);
-            var status = cluster.call(node, PATIENCE, "/v1/status").text();
+            Lasting.atLeast(LOOK.multipliedBy(round.machine().slowness()));
+            var status = cluster.call(node, patience, "/v1/status").text();
             if (SETTLED.matcher(status).find() && !status.contains("restarting")) {
                 return true;
             }
@@ -133,7 +138,7 @@ final class StormOperator {
                 + " --run /run/quorate --log /run/disk/quorated.log && cp -a /run/disk/cluster/"
                 + Chore.NEWCOMER
                 + " /run/disk/quorate";
-        var said = cluster.type(newcomer, PATIENCE.multipliedBy(3), List.of("sh", "-c", script));
+        var said = cluster.type(newcomer, patience.multipliedBy(3), List.of("sh", "-c", script));
         tell(newcomer, "quorated setup --join", said);
         if (said.succeeded()) {
             cluster.add(newcomer);
@@ -158,21 +163,21 @@ final class StormOperator {
 
     private void replace(LabNode node) {
         // The unit would start the refused daemon again and again.
-        cluster.type(node, PATIENCE, List.of("touch", UNIT_STOPPED));
+        cluster.type(node, patience, List.of("touch", UNIT_STOPPED));
         if (rejoin.isEmpty()) {
             var said = crm("cluster", "replace", node.name());
             rejoin = find(REJOIN, said.text());
             if (rejoin.isEmpty() && round.shape() == StormShape.PAIR
-                    && cluster.call(desk(), PATIENCE, "/v1/status").text().contains("force-quorum")) {
+                    && cluster.call(desk(), patience, "/v1/status").text().contains("force-quorum")) {
                 crm("cluster", "force-quorum", "test");
             }
         }
         rejoin.ifPresent(line -> {
-            var said = cluster.type(node, PATIENCE,
+            var said = cluster.type(node, patience,
                     List.of("sh", "-c", line + " --settings $QUORATE_SETTINGS"));
             tell(node, line, said);
             hasRejoined = said.succeeded()
-                    && cluster.type(node, PATIENCE, List.of("rm", UNIT_STOPPED)).succeeded();
+                    && cluster.type(node, patience, List.of("rm", UNIT_STOPPED)).succeeded();
         });
     }
 
@@ -188,7 +193,7 @@ final class StormOperator {
     private Output crm(String... words) {
         var command = new ArrayList<>(List.of("crm"));
         command.addAll(List.of(words));
-        var said = cluster.type(desk(), PATIENCE, command);
+        var said = cluster.type(desk(), patience, command);
         tell(desk(), String.join(" ", command), said);
         return said;
     }

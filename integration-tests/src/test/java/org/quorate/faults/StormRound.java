@@ -10,11 +10,18 @@ import java.util.stream.Stream;
 /** One round of a storm. The seed and the shape decide all of it. */
 record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> blows, Chore chore) {
 
+    /** The seed of a round that {@link CrowdTrial} has put together. */
+    static final long SCRIPTED = -1;
+    /** What the names of the shapes with a database begin with. */
+    static final String DATABASE = "mysql-";
+
     /** Around the lease, the takeover wait and the grace of data. */
     private static final List<Integer> LENGTHS_MS = List.of(200, 400, 600, 1000, 2000, 3000, 5000, 8000,
             8000);
     /** Long enough for the second node of a pair to shoot. */
     private static final int DUEL_MS = 24_000;
+    /** Shorter than quorum-grace. */
+    private static final int LONGEST_MS = 32_000;
 
     StormRound {
         blows = List.copyOf(blows);
@@ -24,13 +31,23 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         var dice = new SplittableRandom(seed);
         var machine = new StormMachine(oneOf(dice, List.of(0, 0, 0, 300, 1000, 5000)),
                 oneOf(dice, List.of(1, 8, 8, 8, 8, 8, 30, 200)),
-                Stream.of(StormMachine.Trait.values()).filter(_ -> dice.nextInt(7) == 0).toList());
+                Stream.of(StormMachine.Trait.values())
+                        .filter(trait -> trait != StormMachine.Trait.VIRTUAL && dice.nextInt(7) == 0)
+                        .toList());
+        return draw(seed, shape, machine, dice);
+    }
+
+    static StormRound drawForDatabase(long seed, StormShape shape) {
+        return draw(seed, shape, StormMachine.OF_A_DATABASE, new SplittableRandom(seed));
+    }
+
+    private static StormRound draw(long seed, StormShape shape, StormMachine machine, SplittableRandom dice) {
         int count = dice.nextInt(1, 4);
         var blows = new ArrayList<Blow>();
         // Each fault begins while the one before it lasts.
         var at = Duration.ofMillis(dice.nextInt(500, 1500));
         while (blows.size() < count) {
-            var blow = blow(dice, shape, at);
+            var blow = blow(dice, shape, machine, at);
             if (blows.stream().allMatch(blow::goesWith)) {
                 blows.add(blow);
                 at = at.plusMillis(dice.nextLong(Math.min(blow.length().toMillis(), 5000)));
@@ -40,8 +57,9 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         return new StormRound(seed, shape, machine, blows, chore(dice, shape, machine, at));
     }
 
-    private static Blow blow(SplittableRandom dice, StormShape shape, Duration at) {
-        var kind = oneOf(dice, List.of(Blow.Kind.values()));
+    private static Blow blow(SplittableRandom dice, StormShape shape, StormMachine machine, Duration at) {
+        var kind = oneOf(dice, Stream.of(Blow.Kind.values())
+                .filter(each -> !machine.isVirtual() || each.reachesVirtualMachines()).toList());
         var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
         int lengthMs = switch (kind) {
             case LOSS, FLAPPING, TCP_CUT, LARGE_PACKETS_CUT, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
@@ -58,15 +76,18 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
             case CLOCK_STEP -> oneOf(dice, List.of(-60, -1, 1, 60));
             default -> 0;
         };
-        return new Blow(kind, node, amount, at, Duration.ofMillis(lengthMs));
+        return new Blow(kind, node, amount, at,
+                Duration.ofMillis(Math.min(lengthMs * machine.slowness(), LONGEST_MS)));
     }
 
     private static Chore chore(SplittableRandom dice, StormShape shape, StormMachine machine,
             Duration latest) {
-        var kind = oneOf(dice, List.of(Chore.Kind.values()));
+        var kind = oneOf(dice, Stream.of(Chore.Kind.values())
+                .filter(each -> !machine.isVirtual() || each.canBeRepeated()).toList());
         var services = StormService.of(shape, Math.min(machine.resources(), 8));
         var target = switch (kind) {
-            case MOVE, DELETE -> oneOf(dice, services).name();
+            case MOVE, DELETE ->
+                machine.isVirtual() ? StormService.DATABASE_GROUP : oneOf(dice, services).name();
             case RESTART -> oneOf(dice, shape.voters());
             default -> oneOf(dice, shape.dataNodes());
         };
@@ -79,7 +100,17 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     }
 
     List<StormService> services() {
-        return StormService.of(shape, machine.resources());
+        return machine.isVirtual() ? StormService.OF_A_DATABASE : StormService.of(shape, machine.resources());
+    }
+
+    /** As in config-examples/mysql-drbd, which has no fence device. */
+    boolean hasWatchdogs() {
+        return machine.isVirtual() && !shape.isPair();
+    }
+
+    /** The word for {@code --shape}. */
+    String shapeName() {
+        return (machine.isVirtual() ? DATABASE : "") + shape;
     }
 
     StormService.Kind kindOf(String resource) {
@@ -97,7 +128,9 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
 
     /** The command that repeats this round. */
     String command() {
-        return "./verify --storm 0 --from " + seed + " --shape " + shape;
+        return seed == SCRIPTED
+                ? "./verify --crowd"
+                : "./verify --storm 0 --from " + seed + " --shape " + shapeName();
     }
 
     @Override

@@ -32,8 +32,23 @@ record StormService(String name, Kind kind, Manner manner, String home) {
 
     /** How {@code canary.pl} runs. */
     enum Manner {
-        PLAIN, WORKERS, LOGIN
+
+        PLAIN, WORKERS, LOGIN, LATE_LOGIN;
+
+        static Manner of(int number) {
+            if (number % 35 == 15) {
+                return LATE_LOGIN;
+            }
+            return number % 25 == 0 ? LOGIN : number % 10 == 0 ? WORKERS : PLAIN;
+        }
     }
+
+    /** What {@code database.pl} traces: DRBD's primary role, and MariaDB's process. */
+    static final List<StormService> OF_A_DATABASE = List.of(
+            new StormService("primary", Kind.DATA, Manner.PLAIN, "n1"),
+            new StormService("database", Kind.DATA, Manner.PLAIN, "n1"));
+    /** The example's group. Its move moves both. */
+    static final String DATABASE_GROUP = "service";
 
     /** One of each kind and manner comes first. */
     static List<StormService> of(StormShape shape, int count) {
@@ -48,8 +63,8 @@ record StormService(String name, Kind kind, Manner manner, String home) {
             all.add(new StormService("data", Kind.DATA, Manner.PLAIN, "n1"));
         }
         for (int number = all.size() + 1; number <= count; number++) {
-            var manner = number % 25 == 0 ? Manner.LOGIN : number % 10 == 0 ? Manner.WORKERS : Manner.PLAIN;
-            all.add(new StormService("s" + number, number % 3 == 0 ? Kind.STOPPED : Kind.PAUSED, manner,
+            all.add(new StormService("s" + number, number % 3 == 0 ? Kind.STOPPED : Kind.PAUSED,
+                    Manner.of(number),
                     "n1"));
         }
         return List.copyOf(all.subList(0, count));

@@ -31,6 +31,10 @@ enum StormShape {
         return voters().stream().filter(node -> !node.equals("arbiter")).toList();
     }
 
+    List<String> arbiters() {
+        return this == ARBITER ? List.of("arbiter") : List.of();
+    }
+
     /** The other end of the link that {@link Blow.Kind#LINK_CUT} cuts. */
     String next(String node) {
         return voters().get((voters().indexOf(node) + 1) % voters().size());

@@ -7,11 +7,16 @@ import java.util.ArrayList;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@code ./verify --storm}: one round after the other, until the time is over (docs/faults.md). */
 class StormTrial {
+
+    /** Its machines take minutes to set up, so they are kept until a round fails. */
+    private @Nullable DatabaseCluster database;
 
     private static String setting(String name) {
         return Objects.requireNonNull(System.getenv(name), name + " is missing; ./verify --storm sets it");
@@ -27,13 +32,15 @@ class StormTrial {
         var margins = new LongSummaryStatistics();
         long seed = first;
         do {
-            var round = StormRound.draw(seed,
-                    shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape));
-            var result = RoundRun.play(round);
+            var result = shape.startsWith(StormRound.DATABASE)
+                    ? playOnDatabase(StormRound.drawForDatabase(seed,
+                            StormShape.named(shape.substring(StormRound.DATABASE.length()))))
+                    : RoundRun.play(StormRound.draw(seed,
+                            shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape)));
             ProgressPrinter.say(result.summary());
             result.margin().ifPresent(margins);
             if (!result.hasPassed()) {
-                failed.add(round.command());
+                failed.add(result.seen().round().command());
             }
             seed++;
         } while (Micros.now() < end);
@@ -42,5 +49,26 @@ class StormTrial {
                 + seed
                 + (margins.getCount() == 0 ? "" : ", least margin: " + Micros.asSeconds(margins.getMin())));
         assertThat(failed).as("the commands that repeat the failed rounds").isEmpty();
+    }
+
+    private RoundResult playOnDatabase(StormRound round) throws IOException, InterruptedException {
+        if (database == null) {
+            database = new DatabaseCluster(round.shape());
+            database.switchOn();
+        }
+        var result = RoundRun.play(round, database);
+        if (!result.hasPassed()) {
+            closeDatabase();
+        }
+        return result;
+    }
+
+    @AfterEach
+    void closeDatabase() throws IOException {
+        if (database != null) {
+            ProgressPrinter.say(database.summary());
+            database.close();
+            database = null;
+        }
     }
 }

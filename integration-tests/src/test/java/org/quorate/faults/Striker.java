@@ -139,8 +139,15 @@ final class Striker {
     private Act ifOn(Act act) {
         return () -> {
             synchronized (cluster.lab()) {
-                if (node.isAlive()) {
-                    act.run();
+                try {
+                    if (node.isAlive()) {
+                        act.run();
+                    }
+                } catch (IOException | IllegalStateException e) {
+                    // A watchdog does not ask for the lock.
+                    if (cluster.hasBooted(node)) {
+                        throw e;
+                    }
                 }
             }
         };

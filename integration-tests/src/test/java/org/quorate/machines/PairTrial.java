@@ -56,9 +56,7 @@ class PairTrial {
         var file = node.seenFromHere(example.writeTo(node));
         // A machine stays off until the trial boots it, so that its boot does not slow the takeover down.
         Files.writeString(file,
-                Files.readString(
-                        ClusterUnderTest.HOME.resolve("config-examples/mysql-drbd-pair/mysql-drbd-pair.crm"))
-                        .replaceAll("fence_ipmilan params .* lanplus=1", "fence_lab params")
+                PowerSwitch.inThePairsExample()
                         + Files.readString(file)
                         + "property fencing-action=off failure-detection=" + MysqlDrbd.DETECTION.toSeconds()
                         + "s\n");

@@ -1,13 +1,15 @@
-# A service that only says that it runs: FILE RESOURCE TICK-MS [PLAIN|WORKERS|LOGIN]
+# A service that only says that it runs: FILE RESOURCE TICK-MS [PLAIN|WORKERS|LOGIN|LATE_LOGIN]
 # At each tick it appends "NODE RESOURCE BORN NOW" to the file. The times are microseconds of CLOCK_MONOTONIC,
 # which is one for all nodes of a laboratory. BORN tells one start of the resource from another.
 # With WORKERS it keeps forking children that write too. With LOGIN it runs behind su, as another user.
+# With LATE_LOGIN it gets there only after a second, when its start has long returned.
 use strict;
 use warnings;
 use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
 
 my ($file, $resource, $tick, $manner) = (@ARGV, 'PLAIN');
-if ($manner eq 'LOGIN') {
+if ($manner =~ /LOGIN/) {
+    sleep 1 if $manner eq 'LATE_LOGIN';
     # PAM moves a login to a cgroup of its own, where systemd runs.
     mkdir '/sys/fs/cgroup/session';
     if (open(my $group, '>', '/sys/fs/cgroup/session/cgroup.procs')) { syswrite($group, "$$\n") }

@@ -25,4 +25,4 @@ while (1) {
     sleep 2 if $status != 0;
 }
 
-sub now { return sprintf('%.0f', clock_gettime(CLOCK_MONOTONIC) * 1e6) }
+sub now { return sprintf('%.0f', clock_gettime(CLOCK_MONOTONIC) * 1e6 + ($ENV{STORM_CLOCK_BEHIND_US} // 0)) }
