@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -27,8 +27,6 @@ class CrowdTrial {
     /** The limit of rounds, for stalls that do not count. */
     private static final int ROUNDS = 8;
     private static final Duration BETWEEN = Duration.ofSeconds(8);
-    /** After a stall the node probes all resources and starts a third of them, which takes up to 10 s. */
-    private static final Duration RECOVERY = Duration.ofSeconds(12);
     /** A stall counts if this many resources ran before it. Three of the 200 have no deadline on n1. */
     private static final int RUNNING = 190;
 
@@ -36,10 +34,8 @@ class CrowdTrial {
     void allIsDownBeforeTheTakeoverWaitEndsWhenTheDaemonStalls() throws IOException, InterruptedException {
         var margins = new LongSummaryStatistics();
         for (int round = 0; round < ROUNDS && margins.getCount() < STALLS; round++) {
-            var stalls = IntStream.range(0, (int) Math.min(STALLS_OF_A_ROUND, STALLS - margins.getCount()))
-                    .mapToObj(each -> new Blow(Blow.Kind.DAEMON_STALLED, "n1", 0, RECOVERY.multipliedBy(each),
-                            Duration.ofSeconds(1)))
-                    .toList();
+            var stalls = Collections.nCopies((int) Math.min(STALLS_OF_A_ROUND, STALLS - margins.getCount()),
+                    new Blow(Blow.Kind.DAEMON_STALLED, "n1", 0, Duration.ZERO, Duration.ofSeconds(1)));
             var result = play(
                     new StormRound(StormRound.SCRIPTED, StormShape.THREE, CROWDED, stalls, NO_CHORE));
             result.marginsWithAtLeast(RUNNING).forEach(margins::accept);

@@ -3,6 +3,7 @@ package org.quorate.faults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -82,7 +83,11 @@ final class RoundRun {
         long begun = Micros.now();
         long calm = begun;
         if (unhealed.isEmpty()) {
-            storm();
+            if (round.isSeries()) {
+                series(healing);
+            } else {
+                storm();
+            }
             calm = Micros.now();
             tell("the faults are over");
             unhealed = await(healing, this::recover);
@@ -165,6 +170,18 @@ final class RoundRun {
             work.get();
         } catch (ExecutionException e) {
             throw new IOException("the storm itself has failed in " + round, e.getCause());
+        }
+    }
+
+    /** Each fault comes as soon as all resources run again. The series ends early if they do not. */
+    private void series(Duration healing) throws IOException {
+        for (var blow : round.blows()) {
+            blows.addAll(new Striker(cluster, blow).strike());
+            // Until then the signs from before the fault count as life.
+            Lasting.atLeast(Duration.of(NoHarmJudge.GONE, ChronoUnit.MICROS));
+            if (!await(healing, () -> cluster.unhealthy(all())).isEmpty()) {
+                return;
+            }
         }
     }
 

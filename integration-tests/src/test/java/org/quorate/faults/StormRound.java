@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -120,6 +121,11 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
 
     boolean has(Blow.Kind kind, String node) {
         return blows.stream().anyMatch(blow -> blow.kind() == kind && blow.node().equals(node));
+    }
+
+    /** Whether it has one and the same fault several times, which then come one after the other. */
+    boolean isSeries() {
+        return blows.size() > 1 && Set.copyOf(blows).size() == 1;
     }
 
     boolean hasRestart() {
