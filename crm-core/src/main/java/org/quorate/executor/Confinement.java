@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -112,8 +113,16 @@ public final class Confinement {
         escapes.witness(resource).ifPresent(tracked::add);
         unmoved.getOrDefault(resource, List.of()).forEach(tracked::remove);
         if (!tracked.isEmpty() && !cgroups.processes(resource).containsAll(tracked)) {
-            moveIn(resource, _ -> true);
+            moveIn(resource, whereToSearch(noted == null ? List.of() : noted, tracked));
         }
+    }
+
+    /** A search of all processes would hold a monitor up for seconds, so only strangers cause one. */
+    private static LongPredicate whereToSearch(List<Stat> noted, Set<Long> tracked) {
+        var forkedMeanwhile = PidCounters.now().map(PidCounters::newerPids).orElse(_ -> true);
+        return ProcessTable.families(noted.stream().filter(OrphanAgents::isThere).map(Stat::pid).toList())
+                .filter(family -> family.containsAll(tracked))
+                .map(family -> forkedMeanwhile.or(family::contains)).orElse(_ -> true);
     }
 
     private Stream<Stat> living(String resource) {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -13,6 +16,8 @@ import java.util.stream.Stream;
 final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
+    /** The limit of processes whose children are followed. */
+    private static final int LARGEST_FAMILY = 10_000;
 
     private ProcessTable() {}
 
@@ -77,6 +82,29 @@ final class ProcessTable {
                 .filter(name -> Character.isDigit(name.charAt(0))).mapToLong(Long::parseLong).filter(pids)
                 .mapToObj(ProcessTable::stat).flatMap(Optional::stream).filter(stat -> !stat.isZombie())
                 .toList();
+    }
+
+    /** These pids and their descendants. Empty if the kernel lists no children, or they are too many. */
+    static Optional<Set<Long>> families(List<Long> ancestors) {
+        var found = new HashSet<>(ancestors);
+        var next = new ArrayDeque<>(ancestors);
+        while (!next.isEmpty() && found.size() <= LARGEST_FAMILY) {
+            Stream.ofNullable(PROC.resolve(next.remove() + "/task").toFile().listFiles()).flatMap(Stream::of)
+                    .flatMap(thread -> children(thread.toPath())).filter(found::add).forEach(next::add);
+        }
+        return next.isEmpty() && Files.exists(PROC.resolve("thread-self/children"))
+                ? Optional.of(found)
+                : Optional.empty();
+    }
+
+    private static Stream<Long> children(Path thread) {
+        try {
+            return Stream.of(Posix.read(thread.resolve("children")).split(" ", -1))
+                    .filter(pid -> !pid.isBlank())
+                    .map(Long::valueOf);
+        } catch (IOException e) {
+            return Stream.of();
+        }
     }
 
     /** The environment a process was started with; empty when it may not be read. */
