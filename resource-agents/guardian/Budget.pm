@@ -14,7 +14,7 @@ use Kernel;
 use Processes;
 # What is expected until more has been measured: a fixed part, and a part for each resource and each process that
 # must be searched. These are about twice the times of a small virtual machine.
-use constant { FIXED => 4, PER_RESOURCE => 0.4, PER_PROCESS => 0.2 };
+use constant { FIXED => 4, PER_RESOURCE => 0.7, PER_PROCESS => 0.2 };
 # How long an enforcement that took longer is remembered.
 use constant MEMORY => 3_600_000;
 # The estimate is rounded up to a multiple of this, so that it is rarely written.

@@ -21,6 +21,7 @@ use strict;
 use warnings;
 use Addresses;
 use Aftermath;
+use Budget;
 use Closings;
 use Files qw(entries lines name_of put);
 use Groups;
@@ -61,9 +62,9 @@ sub enforce {
     for my $case (@cases{ sort keys %cases }) {
         look_at($case);
         my $is_frozen = may_pause($case) && freeze($case);
-        kill_processes($case) if !$is_frozen;
         push @{ $is_frozen ? \@frozen : \@killed }, $case;
     }
+    kill_processes(@killed);
     Processes::kill_agents(keys %cases);
     my $removed = remove_addresses(@frozen, @killed);
     my $now = Kernel::boot_ms();
@@ -100,14 +101,18 @@ sub freeze {
     return put("$run/paused/$case->{resource}", "\n") && Groups::freeze($case->{resource});
 }
 
+# All signals come first, because a write to a group waits for every move between groups.
 sub kill_processes {
-    my ($case) = @_;
-    # Children outside the group are found only while their parents live. Until then those must not run.
-    push @{ $case->{known} }, Strays::stop($case->{resource}, @{ $case->{known} });
-    kill $case->{is_outside} ? 'STOP' : 'KILL', map { ($_, -$_) } @{ $case->{known} };
-    my %killed = map { $_ => 1 } Groups::kill_members($case->{resource}), @{ $case->{known} };
-    Closings::move_on($_, 'killing') for @{ $case->{orders} };
-    $case->{killed} = \%killed;
+    my @cases = @_;
+    for my $case (@cases) {
+        # Children outside the group are found only while their parents live. Until then those must not run.
+        push @{ $case->{known} }, Strays::stop($case->{resource}, @{ $case->{known} });
+        kill $case->{is_outside} ? 'STOP' : 'KILL', map { ($_, -$_) } @{ $case->{known} };
+    }
+    for my $case (@cases) {
+        $case->{killed} = { map { $_ => 1 } Groups::kill_members($case->{resource}), @{ $case->{known} } };
+        Closings::move_on($_, 'killing') for @{ $case->{orders} };
+    }
     return;
 }
 
@@ -124,9 +129,10 @@ sub confirm {
         delete $freezing{ $case->{resource} };
         my $is_certain = !$case->{keeps_an_address} && !@{ $case->{strays} }
             && ($is_frozen || !Groups::waits_in_the_kernel($case->{resource}));
-        kill_processes($case) if !$is_certain;
         push @{ $is_certain ? \@paused : \@killed }, $case;
     }
+    kill_processes(@killed);
+    Budget::down(map { @{ $_->{orders} } } grep { @{ $_->{strays} } } @killed);
     # An agent may have added one before it was killed.
     remove_addresses(grep { $_->{start} } @paused);
     Closings::move_on($_, 'paused') for map { @{ $_->{orders} } } @paused;
