@@ -87,7 +87,12 @@ final class OrderFiles implements AutoCloseable {
                 inherited = Optional.of(new GuardOrders(
                         valid.baseMs() == 0 ? GuardOrders.NO_BASE : valid.baseMs() * NANOS_PER_MS,
                         parse(lines.subList(2, lines.size()))));
-                write(new Line(valid.baseMs(), NO_DAEMON, valid.startTicks()));
+                var line = new Line(valid.baseMs(), NO_DAEMON, valid.startTicks());
+                // The holds may name that very line as replaced, and the dead daemon in its place.
+                GuardianNotes.write(file,
+                        Stream.concat(Stream.of(written.text(), line.text()), lines.stream().skip(2))
+                                .toList());
+                write(line);
                 return;
             }
             Files.delete(file);

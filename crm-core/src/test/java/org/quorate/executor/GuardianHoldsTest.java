@@ -89,7 +89,11 @@ class GuardianHoldsTest {
         long unheld = shop.service("edge");
         var holds = Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG));
 
-        files.write(SampleHolds.orders(ZERO, holds));
+        var orders = SampleHolds.orders(ZERO, holds);
+        // An executor that knows of no deadline opens a killed resource again within a second.
+        shop.executor.follow(orders);
+
+        files.write(orders);
 
         awaitLog("gave up resources");
         assertThat(isAlive(web)).isFalse();
@@ -283,5 +287,16 @@ class GuardianHoldsTest {
         Files.writeString(run.resolve("holds"), "nonsense\n");
 
         assertThatThrownBy(this::restart).hasMessageContaining("holds is damaged; if no resource runs");
+    }
+
+    /** Those first orders replaced the very line that the next daemon writes when it takes over. */
+    @Test
+    void staysWithTheSuccessorOfADaemonThatGaveOrdersOnlyOnce() throws IOException, InterruptedException {
+        files.write(GuardOrders.NONE);
+        daemon.destroyForcibly().waitFor();
+
+        restart();
+
+        await().during(Duration.ofMillis(500)).until(guardian::isRunning);
     }
 }
