@@ -171,6 +171,17 @@ final class DatabaseCluster extends StormCluster {
         }
     }
 
+    /** The console also has what a kernel said when no program of its machine could run any more. */
+    @Override
+    void keep(Path folder) throws IOException {
+        super.keep(folder);
+        for (var node : lab().nodes()) {
+            if (node instanceof MachineNode machine) {
+                Files.write(folder.resolve(node.name() + "-console.txt"), machine.kernelLog());
+            }
+        }
+    }
+
     String summary() {
         return "acknowledged rows: " + writer.good() + ", fencings: " + super.shots().size() + ", resets: "
                 + resets.size();
