@@ -88,11 +88,9 @@ class GuardianHoldsTest {
     void killsWhatIsDueAndSparesTheDaemonThenGuardsTheRest() throws IOException {
         long unheld = shop.service("edge");
         var holds = Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.STOP, LONG));
-
         var orders = SampleHolds.orders(ZERO, holds);
         // An executor that knows of no deadline opens a killed resource again within a second.
         shop.executor.follow(orders);
-
         files.write(orders);
 
         awaitLog("gave up resources");

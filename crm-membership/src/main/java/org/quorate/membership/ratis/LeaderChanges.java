@@ -93,8 +93,8 @@ final class LeaderChanges {
         }
     }
 
-    /** A candidate that has lost becomes a follower before it takes the higher term, both under this lock. */
-    private long term() {
+    /** Ratis changes its role, takes a term and stores it under this lock, so no change is half done. */
+    long term() {
         synchronized (division) {
             return division.getInfo().getCurrentTerm();
         }
@@ -117,7 +117,8 @@ final class LeaderChanges {
                     division.getInfo().getCurrentTerm());
             return true;
         } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.info("this node does not stand for election: {}", e.getCause() == null ? e : e.getCause());
+            LOG.info("this node does not stand for election: {}",
+                    String.valueOf(e.getCause() == null ? e : e.getCause()));
             return false;
         }
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.apache.ratis.conf.RaftProperties;
 import org.quorate.membership.Timings;
 
-/** The Ratis properties that we set. See docs/design/log.md for the reasons. */
+/** The Ratis properties that we set. See docs/design/ratis.md for the reasons. */
 final class RaftOptions {
 
     /** Limits an appender batch, and so an entry. A command of 1 MiB fits with its envelope. */

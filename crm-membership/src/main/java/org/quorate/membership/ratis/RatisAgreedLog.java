@@ -29,7 +29,7 @@ import org.quorate.membership.setup.VoterMarker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agreed log on Apache Ratis. docs/design/log.md explains which parts of Ratis are avoided. */
+/** The agreed log on Apache Ratis. docs/design/ratis.md explains which parts of Ratis are avoided. */
 public final class RatisAgreedLog implements LogControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisAgreedLog.class);
@@ -261,7 +261,7 @@ public final class RatisAgreedLog implements LogControl {
 
     /** The newest term that this replica has seen, even if it could not store it. */
     long term() {
-        return division.getInfo().getCurrentTerm();
+        return leaderChanges.term();
     }
 
     /** Whether the replica has ended, so that another may use its files. May be called again. */

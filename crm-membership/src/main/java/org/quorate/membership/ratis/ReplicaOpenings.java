@@ -1,6 +1,7 @@
 package org.quorate.membership.ratis;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -117,16 +118,31 @@ final class ReplicaOpenings {
         }
     }
 
-    /** Tests the disk if the election brings no leader. Ratis only logs that it could not store a vote. */
+    /**
+     * Tests the disk if the election brings no leader. Ratis only logs that it could not store a vote, and
+     * stays a candidate that never asks again, even when the disk has recovered.
+     */
     void electionBegan() {
         if (isTestingDisk.compareAndSet(false, true)) {
             after(TRY_AGAIN, () -> {
                 if (!hasEnded && opened.isDone() && last.leadership() instanceof Leadership.NoLeader) {
-                    disk.writeFault().map(Breakdown.WriteFailed::new).ifPresent(this::brokeDown);
+                    disk.writeFault().or(this::unstoredTerm).map(Breakdown.WriteFailed::new)
+                            .ifPresent(this::brokeDown);
                 }
                 isTestingDisk.set(false);
             });
         }
+    }
+
+    private Optional<String> unstoredTerm() {
+        long term = last.term();
+        return TermFile.hasReached(termFile(), term)
+                ? Optional.empty()
+                : Optional.of("term " + term + " could not be stored in " + termFile());
+    }
+
+    private Path termFile() {
+        return settings.groupFolder(last.marker()).resolve("current").resolve(TermFile.NAME);
     }
 
     /** Ratis gives no reason when it closes a replica, so the disk is asked whether it was the cause. */
@@ -185,9 +201,7 @@ final class ReplicaOpenings {
     }
 
     private StoredLog checked() throws IOException, LogStartFailed {
-        TermFile.repairIfDamaged(
-                settings.groupFolder(last.marker()).resolve("current").resolve(TermFile.NAME),
-                last.term());
+        TermFile.repairIfDamaged(termFile(), last.term());
         return StoredLog.check(settings);
     }
 

@@ -5,6 +5,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.Properties;
 import org.quorate.membership.setup.DurableFile;
 import org.slf4j.Logger;
@@ -29,13 +30,30 @@ final class TermFile {
     private TermFile() {}
 
     static boolean isWhole(Path file) throws IOException {
+        return term(file).isPresent();
+    }
+
+    /** Whether the file holds that term, or a later one. Term 0 needs no file. */
+    static boolean hasReached(Path file, long term) {
+        try {
+            return term == 0 || term(file).orElse(0) >= term;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Empty if the file is damaged. */
+    private static OptionalLong term(Path file) throws IOException {
         var properties = new Properties();
         try {
             properties.load(new StringReader(Files.readString(file)));
         } catch (IllegalArgumentException e) {
-            return false;
+            return OptionalLong.empty();
         }
-        return properties.getProperty("term", "").matches("\\d{1,18}") && properties.containsKey("votedFor");
+        var term = properties.getProperty("term", "");
+        return term.matches("\\d{1,18}") && properties.containsKey("votedFor")
+                ? OptionalLong.of(Long.parseLong(term))
+                : OptionalLong.empty();
     }
 
     /** Repairs the file for a replica that has just closed, and has voted in no later term than that. */

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.TestCluster.Node;
@@ -54,9 +56,13 @@ class UnwritableLogTest {
         assertRecovers(node);
     }
 
-    @Test
-    void candidatesThatCannotStoreTheirVotesWaitForTheirDisks() throws IOException {
-        cluster.running.values().forEach(this::blockTheDisk);
+    /** @param failsItsTest false for a disk that has room again by the time that it is tested */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void candidatesThatCannotStoreTheirVotesWaitForTheirDisks(boolean failsItsTest) throws IOException {
+        if (failsItsTest) {
+            cluster.running.values().forEach(this::blockTheDisk);
+        }
         for (var node : cluster.running.values()) {
             block(logFolder(node).resolve("raft-meta.tmp"));
         }
