@@ -101,16 +101,17 @@ sub freeze {
     return put("$run/paused/$case->{resource}", "\n") && Groups::freeze($case->{resource});
 }
 
-# All signals come first, because a write to a group waits for every move between groups.
+# All strays are stopped first, because a write to a group waits for every move between groups.
 sub kill_processes {
     my @cases = @_;
     for my $case (@cases) {
         # Children outside the group are found only while their parents live. Until then those must not run.
         push @{ $case->{known} }, Strays::stop($case->{resource}, @{ $case->{known} });
-        kill $case->{is_outside} ? 'STOP' : 'KILL', map { ($_, -$_) } @{ $case->{known} };
+        kill 'STOP', map { ($_, -$_) } @{ $case->{known} };
     }
     for my $case (@cases) {
         $case->{killed} = { map { $_ => 1 } Groups::kill_members($case->{resource}), @{ $case->{known} } };
+        kill 'KILL', map { ($_, -$_) } @{ $case->{known} } if !$case->{is_outside};
         Closings::move_on($_, 'killing') for @{ $case->{orders} };
     }
     return;

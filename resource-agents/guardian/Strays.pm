@@ -35,7 +35,7 @@ sub follow {
     my @found;
     while (@next && @found < MOST) {
         my $pid = shift @next;
-        next if $pid <= 1 || $seen{$pid}++;
+        next if $pid <= 1 || $pid == $$ || $seen{$pid}++;
         kill $signal, $pid;
         push @found, $pid;
         push @next, children_of(map { name_of($_) } entries("/proc/$pid/task"));
