@@ -13,7 +13,7 @@ use Groups;
 use Kernel;
 use Processes;
 # What is expected until more has been measured: a fixed part, and a part for each resource and each process that
-# must be searched. These are about twice the times of a small virtual machine.
+# must be searched. A small virtual machine needs half of these times, and up to 0.6 for a resource when it is busy.
 use constant { FIXED => 4, PER_RESOURCE => 0.7, PER_PROCESS => 0.2 };
 # How long an enforcement that took longer is remembered.
 use constant MEMORY => 3_600_000;

@@ -273,6 +273,10 @@ final class Daemon implements AutoCloseable {
         loop.offer(new NodeEvent.LeaveAsked());
     }
 
+    boolean leaseLasts(Duration length) {
+        return membership.lease().isHeld(membership.clock().nanos() + length.toNanos());
+    }
+
     boolean leads() {
         return log().leadership() instanceof Leadership.Leads;
     }

@@ -1,7 +1,9 @@
 package org.quorate.daemon;
 
 import java.time.Duration;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.quorate.membership.Timings;
 import org.quorate.model.Configuration;
 import org.quorate.state.Owners;
 
@@ -18,6 +20,7 @@ final class HeapKeeper {
 
     /** A little garbage is collected only at every so many looks. */
     private static final int LOOKS = 24;
+    private static final int POLLS_IN_A_LEASE = 50;
     private static final long MIB = 1024 * 1024;
     private static final long GROWTH = 8 * MIB;
     private static final long MOST_GARBAGE = 64 * MIB;
@@ -31,12 +34,17 @@ final class HeapKeeper {
 
     private HeapKeeper() {}
 
-    /** Runs until the JVM ends. */
-    static void start(Supplier<Configuration> configuration) {
-        Thread.ofVirtual().name("heap").uncaughtExceptionHandler(Crash::end).start(() -> keep(configuration));
+    /**
+     * Runs until the JVM ends.
+     *
+     * @param leaseLasts whether this node's lease lasts that long from now
+     */
+    static void start(Supplier<Configuration> configuration, Predicate<Duration> leaseLasts) {
+        Thread.ofVirtual().name("heap").uncaughtExceptionHandler(Crash::end)
+                .start(() -> keep(configuration, leaseLasts));
     }
 
-    private static void keep(Supplier<Configuration> configuration) {
+    private static void keep(Supplier<Configuration> configuration, Predicate<Duration> leaseLasts) {
         long live = AT_START;
         try {
             for (long look = 1;; look++) {
@@ -45,6 +53,7 @@ final class HeapKeeper {
                 var detection = Owners.timings(now).failureDetection();
                 if (isOverdue(used(), live, detection) || (look % LOOKS == 0 && isDue(used(), live,
                         now.instances().size() + now.constraints().size(), detection))) {
+                    awaitRenewal(Owners.timings(now), leaseLasts);
                     System.gc();
                     live = used();
                 }
@@ -52,6 +61,18 @@ final class HeapKeeper {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * A pause may be half as long again after a renewal as before one. This waits no longer than a lease
+     * lasts, because a node without a lease needs its memory too.
+     */
+    static void awaitRenewal(Timings timings, Predicate<Duration> leaseLasts) throws InterruptedException {
+        var poll = timings.lease().dividedBy(POLLS_IN_A_LEASE);
+        var fresh = timings.lease().minus(poll.multipliedBy(3));
+        for (int polls = 0; polls < POLLS_IN_A_LEASE && !leaseLasts.test(fresh); polls++) {
+            Thread.sleep(poll);
         }
     }
 

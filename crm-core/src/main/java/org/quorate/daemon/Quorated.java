@@ -15,6 +15,8 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
+import org.quorate.membership.heartbeat.LockedMemory;
+import org.quorate.membership.heartbeat.OrdinaryThreads;
 import org.quorate.model.Printable;
 import org.quorate.model.Problem;
 import org.quorate.model.Release;
@@ -182,9 +184,11 @@ public final class Quorated {
 
     private int serve(DaemonSettings settings) {
         openLog(settings.folders().log());
+        log().info("memory locked={}", LockedMemory.ask());
         try (var daemon = Daemon.start(settings)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
-            HeapKeeper.start(() -> daemon.control().state().configuration());
+            OrdinaryThreads.favour();
+            HeapKeeper.start(() -> daemon.control().state().configuration(), daemon::leaseLasts);
             var why = daemon.await();
             if (!daemon.failure().isEmpty()) {
                 return refusedToServe(new Problem("", daemon.failure()));

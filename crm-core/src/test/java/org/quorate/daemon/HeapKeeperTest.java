@@ -3,7 +3,11 @@ package org.quorate.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.quorate.membership.Timings;
 
 class HeapKeeperTest {
 
@@ -39,5 +43,23 @@ class HeapKeeperTest {
     void theLimitsFollowTheFailureDetection() {
         assertThat(HeapKeeper.isDue(300 * MIB, 40 * MIB, 1000, Duration.ofSeconds(3))).isTrue();
         assertThat(HeapKeeper.isDue(24 * MIB, 16 * MIB, 5, Duration.ofMillis(200))).isFalse();
+    }
+
+    @Test
+    void aCollectionWaitsForTheNextRenewal() throws InterruptedException {
+        var leftMs = new ArrayDeque<>(List.of(250, 205, 295, 289));
+
+        HeapKeeper.awaitRenewal(Timings.DEFAULT, length -> length.toMillis() < leftMs.remove());
+
+        assertThat(leftMs).containsExactly(289);
+    }
+
+    @Test
+    void aCollectionDoesNotWaitForEverWithoutALease() throws InterruptedException {
+        var leftMs = new ArrayDeque<>(Collections.nCopies(100, 0));
+
+        HeapKeeper.awaitRenewal(Timings.DEFAULT, length -> length.toMillis() < leftMs.remove());
+
+        assertThat(leftMs).isNotEmpty();
     }
 }

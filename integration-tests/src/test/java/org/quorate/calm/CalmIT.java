@@ -76,7 +76,7 @@ class CalmIT {
         return field(stat, 41);
     }
 
-    private static int niceness(String stat) {
+    static int niceness(String stat) {
         return field(stat, 19);
     }
 

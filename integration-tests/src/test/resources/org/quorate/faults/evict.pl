@@ -16,6 +16,8 @@ while (sleep 1) {
         next if !$meant{$inode};
         no warnings 'portable';
         my $range = pack('Q2', hex $from, hex($to) - hex $from);
-        syscall(PROCESS_MADVISE, $process, $range, 1, MADV_PAGEOUT, 0) >= 0 or warn "cannot evict: $!\n";
+        syscall(PROCESS_MADVISE, $process, $range, 1, MADV_PAGEOUT, 0) >= 0
+            or $!{EINVAL}    # The pages are locked.
+            or warn "cannot evict: $!\n";
     }
 }

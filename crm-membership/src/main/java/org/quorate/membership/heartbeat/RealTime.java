@@ -1,12 +1,14 @@
 package org.quorate.membership.heartbeat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.Linker;
 import java.lang.foreign.SymbolLookup;
 import java.lang.foreign.ValueLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.membership.ThreadPriority;
@@ -48,18 +50,19 @@ public final class RealTime {
     public static final int HIGHEST = Level.HEARTBEATS.priority;
     /** A system property. It is true in a JVM that runs more than one node: a test or a training run. */
     public static final String SEVERAL_NODES = "quorate.several-nodes";
+    /** Such a thread weighs as much as nine others. At -20 a service beside it would get 1 % of the time. */
+    static final int COMPUTING_NICENESS = -10;
 
     private static final Logger LOG = LoggerFactory.getLogger(RealTime.class);
     private static final Map<String, Long> SCHED_SETSCHEDULER = Map.of("amd64", 144L, "aarch64", 119L);
     private static final SymbolLookup LIBC = Linker.nativeLinker().defaultLookup();
+    private static final LibcFunction GET_PRIORITY = LibcFunction.named("getpriority");
     private static final int CALLING_THREAD = 0;
     private static final int SCHED_OTHER = 0;
     private static final int SCHED_RR = 2;
     private static final int SCHED_RESET_ON_FORK = 0x40000000;
     private static final int PRIO_PROCESS = 0;
     private static final int LOWEST_NICENESS = -20;
-    /** At -20 the log's threads would get 1 % of the time, and miss Raft's election timeout. */
-    private static final int COMPUTING_NICENESS = -10;
     private static final Path THREADS = Path.of("/proc/self/task");
     /** The HotSpot thread that runs safepoints and, with the serial collector, garbage collection. */
     private static final String VIRTUAL_MACHINE = "VM Thread";
@@ -91,20 +94,41 @@ public final class RealTime {
     }
 
     static Optional<Integer> virtualMachine() {
-        try (var threads = Files.newDirectoryStream(THREADS)) {
-            for (var thread : threads) {
-                if (Files.readString(thread.resolve("comm")).strip().equals(VIRTUAL_MACHINE)) {
-                    return Optional.of(Integer.valueOf(thread.getFileName().toString()));
-                }
-            }
-        } catch (IOException e) {
-            LOG.debug("the threads of this process cannot be listed: {}", e.getMessage());
-        }
-        return Optional.empty();
+        return threads().stream().filter(RealTime::isVirtualMachine).findFirst();
     }
 
-    /** The request fails harmlessly if the thread has ended meanwhile. */
-    static ThreadPriority ask(int thread, Level level, SymbolLookup libc) {
+    private static boolean isVirtualMachine(int thread) {
+        try {
+            return Files.readString(THREADS.resolve(thread + "/comm")).strip().equals(VIRTUAL_MACHINE);
+        } catch (IOException _) {
+            return false; // It has ended.
+        }
+    }
+
+    /** Gives the niceness of {@link #favourThisThread} to each thread that has nothing better. */
+    static synchronized void favourOtherThreads() {
+        for (int thread : threads()) {
+            if (GET_PRIORITY.call(PRIO_PROCESS, thread) > COMPUTING_NICENESS) {
+                favour(thread, COMPUTING_NICENESS, LIBC);
+            }
+        }
+    }
+
+    private static List<Integer> threads() {
+        try (var threads = Files.list(THREADS)) {
+            return threads.map(thread -> Integer.valueOf(thread.getFileName().toString())).toList();
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("the threads of this process cannot be listed: {}", e.getMessage());
+            return List.of();
+        }
+    }
+
+    /**
+     * The request fails harmlessly if the thread has ended meanwhile. A real-time thread has no use for its
+     * niceness, but {@link #favourOtherThreads} knows it by that.
+     */
+    static synchronized ThreadPriority ask(int thread, Level level, SymbolLookup libc) {
+        favour(thread, COMPUTING_NICENESS, libc);
         return Runtime.getRuntime().availableProcessors() > 1
                 && schedule(thread, SCHED_RR, level.priority, libc)
                         ? ThreadPriority.REAL_TIME

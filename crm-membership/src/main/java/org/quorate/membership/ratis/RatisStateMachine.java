@@ -33,16 +33,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
-import org.quorate.membership.heartbeat.RealTime;
 
 /**
  * Passes log entries to the {@link SignedState}. Ratis calls apply and takeSnapshot on one thread, and the
  * other methods on other threads.
  */
 final class RatisStateMachine extends BaseStateMachine {
-
-    /** Behind the DC and the agents, a large entry would take so long that a healthy leader resigned. */
-    private static final ThreadLocal<?> PRIORITY = ThreadLocal.withInitial(RealTime::favourThisThread);
 
     private final SignedState state;
     private final LogListener listener;
@@ -178,7 +174,6 @@ final class RatisStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        var _ = PRIORITY.get();
         var entry = transaction.getLogEntry();
         var reply = entry.getIndex() <= life.from().logIndex()
                 ? Message.EMPTY

@@ -28,8 +28,10 @@ class RealTimeTest {
          */
         static ThreadScheduling of(String stat) {
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split("\\s+", -1);
-            return new ThreadScheduling(Integer.parseInt(fields[41 - 3]), Integer.parseInt(fields[40 - 3]),
-                    Integer.parseInt(fields[19 - 3]));
+            int policy = Integer.parseInt(fields[41 - 3]);
+            // The niceness of a real-time thread has no effect.
+            return new ThreadScheduling(policy, Integer.parseInt(fields[40 - 3]),
+                    policy == ROUND_ROBIN ? 0 : Integer.parseInt(fields[19 - 3]));
         }
 
         static ThreadScheduling ofThisThread() {

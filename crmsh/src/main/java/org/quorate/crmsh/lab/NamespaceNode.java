@@ -32,10 +32,12 @@ public final class NamespaceNode extends PluggedNode {
         return world != null && world.isAlive();
     }
 
+    /** The program leads a session of its own, as a service does under systemd. */
     @Override
     public LabProcess start(LabCommand command) throws IOException {
-        var builder = Commands.builder(inside(command.words()), command.environment())
-                .redirectErrorStream(true);
+        var words = new ArrayList<>(command.words());
+        words.addFirst("setsid");
+        var builder = Commands.builder(inside(words), command.environment()).redirectErrorStream(true);
         builder.redirectInput(new File("/dev/null"));
         var log = command.log();
         builder.redirectOutput(log == null
