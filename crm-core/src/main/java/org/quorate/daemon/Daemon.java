@@ -247,7 +247,7 @@ final class Daemon implements AutoCloseable {
 
     private PairKeeper pairKeeper(QuorumLossRecord.Self self, Inbox toLoop) {
         return new PairKeeper(self, new PairKeeper.Parts(replicated, membership, places, attributes, effects,
-                new JoinRecord(settings.folders().run(), self.boot()), toLoop, alerts));
+                new JoinRecord(settings.folders().run(), self.boot()), toLoop, alerts), loop::isLeaving);
     }
 
     private Punctuality punctuality() {

@@ -118,10 +118,7 @@ final class Loop implements AutoCloseable {
 
     /** Whether the node is ending its membership on request. Thread-safe. */
     boolean isLeaving() {
-        var phase = local.phase();
-        return !(phase instanceof LocalState.Phase.Joining)
-                && !(phase instanceof LocalState.Phase.In(_, var intent)
-                        && intent != LocalState.Intent.LEAVE);
+        return local.isLeaving();
     }
 
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */

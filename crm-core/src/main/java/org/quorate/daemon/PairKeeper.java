@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.codec.CommandCodec;
@@ -46,6 +47,7 @@ final class PairKeeper implements AutoCloseable {
 
     private final QuorumLossRecord.Self self;
     private final Parts parts;
+    private final BooleanSupplier isLeaving;
     private final MembershipAssembly membership;
     private final EventThread<PairEvent> thread;
     private final AtomicBoolean lookWaits = new AtomicBoolean();
@@ -57,9 +59,10 @@ final class PairKeeper implements AutoCloseable {
     record Parts(ReplicatedState replicated, MembershipAssembly membership, VoterAddresses places,
             AttributeKeeper attributes, Effects effects, JoinRecord joins, Inbox node, Alerts alerts) {}
 
-    PairKeeper(QuorumLossRecord.Self self, Parts parts) {
+    PairKeeper(QuorumLossRecord.Self self, Parts parts, BooleanSupplier isLeaving) {
         this.self = self;
         this.parts = parts;
+        this.isLeaving = isLeaving;
         membership = parts.membership();
         state = PairState.initial(self.node(), membership.clock().nanos());
         thread = new EventThread<>("quorate-pair", membership.clock(), new EventThread.Work<>(
@@ -120,7 +123,8 @@ final class PairKeeper implements AutoCloseable {
         }
         return new Sight(current, parts.places().atSetUp(), membership.view(),
                 membership.lease().isHeld(membership.clock().nanos()), membership.log().leadership(),
-                membership.replica().replicas(), parts.attributes().wanted(), parts.joins().hasJoined());
+                membership.replica().replicas(), parts.attributes().wanted(),
+                new Sight.Own(parts.joins().hasJoined(), isLeaving.getAsBoolean()));
     }
 
     private void step(PairEvent event) {

@@ -217,6 +217,15 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
         return phase instanceof Phase.In(var mine, _) ? mine : Incarnation.NONE;
     }
 
+    /** Whether the daemon was asked to end, whatever the log knows of that. */
+    public boolean isLeaving() {
+        return switch (phase) {
+            case Phase.Joining joining -> joining.intent() == Intent.LEAVE;
+            case Phase.In in -> in.intent() == Intent.LEAVE;
+            case Phase.Isolating _,Phase.Gone _,Phase.Away _ -> true;
+        };
+    }
+
     boolean holdsLease(Now now) {
         return lease().mine().equals(mine()) && now.bootNanos() < lease().untilBootNanos();
     }

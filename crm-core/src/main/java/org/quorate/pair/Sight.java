@@ -21,11 +21,17 @@ import org.quorate.state.Voter;
  * @param atSetUp the voters from its settings
  * @param replicas the nodes in the replica lists of its log
  * @param attributes what its own checks say, which the log may lack
- * @param hasJoined whether it has applied its own join since its machine booted
  */
 public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view, boolean hasLease,
-        Leadership leadership, Set<NodeName> replicas, SortedMap<String, String> attributes,
-        boolean hasJoined) {
+        Leadership leadership, Set<NodeName> replicas, SortedMap<String, String> attributes, Own own) {
+
+    /**
+     * What the node knows of itself, and the log may not.
+     *
+     * @param hasJoined whether it has applied its own join since its machine booted
+     * @param isLeaving whether it was asked to shut down
+     */
+    public record Own(boolean hasJoined, boolean isLeaving) {}
 
     Timings timings() {
         return Owners.timings(state.configuration());

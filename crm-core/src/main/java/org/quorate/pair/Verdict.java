@@ -33,6 +33,9 @@ sealed interface Verdict {
             return new Waits(
                     "this node has left or was restarted, so " + peer + " may have gone on without it");
         }
+        if (sight.own().isLeaving()) {
+            return new Waits(self + " fences nobody while it shuts down, because it would take nothing over");
+        }
         var truce = log.states().stream().flatMap(state -> Truce.reason(state, self, peer, now).stream())
                 .findFirst();
         if (truce.isPresent()) {
@@ -53,6 +56,6 @@ sealed interface Verdict {
      * boot, or to find it out, which takes a wish to leave. Having heard the peer proves neither.
      */
     static boolean mayShoot(WholeLog log, Sight sight, NodeName self) {
-        return sight.hasJoined() && log.isIn(self);
+        return sight.own().hasJoined() && log.isIn(self);
     }
 }

@@ -42,6 +42,8 @@ class PairControllerTest {
     private Duration silence = Duration.ZERO;
     private long now;
     private boolean hasJoined = true;
+    private boolean isLeaving;
+    private Optional<String> logFault = Optional.empty();
 
     @BeforeEach
     void formAPairWithADevice() {
@@ -185,6 +187,46 @@ class PairControllerTest {
                 .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, VOTERS.subList(1, 2), Optional.empty()));
     }
 
+    @Test
+    void aNodeThatIsShutDownDuringTheSilenceDoesNotShoot() {
+        isLeaving = true;
+
+        assertThat(silenceUntilItCloses()).isEmpty();
+        assertThat(state.waiting()).startsWith("n1 fences nobody while it shuts down");
+    }
+
+    @Test
+    void aNodeShootsOnlyOnceItsLogCanBeWritten() {
+        logFault = Optional.of("full");
+        assertThat(silenceUntilItCloses()).isEmpty();
+
+        logFault = Optional.empty();
+
+        assertThat(silenceUntilItCloses()).isPresent();
+        assertThat(step(closed())).anyMatch(PairEffect.Shoot.class::isInstance);
+    }
+
+    @Test
+    void aFullDiskThatShowsWhenTheReplicaClosesCallsTheShotOff() {
+        assertThat(silenceUntilItCloses()).isPresent();
+
+        logFault = Optional.of("full");
+
+        assertThat(step(closed())).contains(new PairEffect.Reopen())
+                .noneMatch(PairEffect.Shoot.class::isInstance);
+    }
+
+    @Test
+    void theQuorumCannotBeForcedOnAFullDisk() {
+        logFault = Optional.of("full");
+        silenceUntilItCloses();
+        step(new PairEvent.ForceAsked("root"));
+
+        assertThat(step(closed())).noneMatch(PairEffect.GoAlone.class::isInstance);
+        assertThat(step(new PairEvent.Opened())).filteredOn(PairEffect.Answer.class::isInstance)
+                .singleElement().asString().contains("cannot be written");
+    }
+
     /** Lets up to a minute of silence pass. */
     private Optional<Duration> silenceUntilItCloses() {
         for (int look = 0; look < 600; look++) {
@@ -213,7 +255,9 @@ class PairControllerTest {
 
     private Sight sight() {
         return new Sight(story.state(), VOTERS,
-                new MembershipView(new TreeMap<>(Map.of(N2, silence)), new TreeMap<>(), silence, true),
-                silence.isZero(), new Leadership.Follows(N2, 1), Set.of(N1, N2), attributes, hasJoined);
+                new MembershipView(new TreeMap<>(Map.of(N2, silence)), new TreeMap<>(), silence, true)
+                        .withLogFault(logFault),
+                silence.isZero(), new Leadership.Follows(N2, 1), Set.of(N1, N2), attributes,
+                new Sight.Own(hasJoined, isLeaving));
     }
 }

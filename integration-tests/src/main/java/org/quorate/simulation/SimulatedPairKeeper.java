@@ -62,7 +62,8 @@ final class SimulatedPairKeeper {
         var heartbeats = daemon.heartbeats().state();
         return world.seams().seen(daemon, new Sight(daemon.state(), world.voterAdmin().atSetUp(),
                 heartbeats.view(daemon.boot()), daemon.boot() < heartbeats.leaseUntil(), daemon.leadership(),
-                machine.disk().peers().keySet(), new TreeMap<>(), machine.hasJoined()));
+                machine.disk().peers().keySet(), new TreeMap<>(),
+                new Sight.Own(machine.hasJoined(), daemon.loops().local().isLeaving())));
     }
 
     private void step(PairEvent event) {

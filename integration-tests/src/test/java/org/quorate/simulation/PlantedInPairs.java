@@ -24,7 +24,7 @@ final class PlantedInPairs {
 
     private static Sight with(Sight sight, ClusterState state, boolean hasJoined) {
         return new Sight(state, sight.atSetUp(), sight.view(), sight.hasLease(), sight.leadership(),
-                sight.replicas(), sight.attributes(), hasJoined);
+                sight.replicas(), sight.attributes(), new Sight.Own(hasJoined, sight.own().isLeaving()));
     }
 
     /** The replica stays open during a shot. The peer reboots and rejoins before the device answers. */
@@ -70,7 +70,7 @@ final class PlantedInPairs {
                             new ConfigurationEdit.SetMeta(SimulatedCib.DB, "is-managed", "true")));
             return with(sight,
                     state.withCib(Apply.apply(state, state.position().index() + 1, edit).state().cib()),
-                    sight.hasJoined());
+                    sight.own().hasJoined());
         }
     }
 
@@ -89,7 +89,7 @@ final class PlantedInPairs {
                     ? sight
                     : with(sight, sight.state().with(by.name(),
                             own.withPresence(NodeStatus.Presence.LEAVING, own.since(), own.changedAt())),
-                            sight.hasJoined());
+                            sight.own().hasJoined());
         }
     }
 
