@@ -36,16 +36,12 @@ class RestoredPairIT {
     void aRestoredNodeStopsItsDataWhenItHearsItsPeerAndNeverStartsItAgain() throws IOException {
         var kept = test.node("n1");
         var restored = test.node("n2");
-        var folder = test.cluster().folder(restored).resolve("data").toString();
-        stop(kept);
-        awaitAloneWithData(restored);
-        assertThat(restored.exec("cp", "-a", folder, folder + ".copy").succeeded()).isTrue();
-        mend();
+        copyDataWhileAlone(restored);
         stop(restored);
         awaitAloneWithData(kept);
         long starts = starts(kept);
 
-        assertThat(restored.exec("sh", "-c", "rm -r $0 && mv $0.copy $0", folder).succeeded()).isTrue();
+        restoreData(restored);
         restored.cutLink();
         var daemon = test.startDaemon(restored);
         awaitAloneWithData(restored);
@@ -76,19 +72,30 @@ class RestoredPairIT {
     void aPeerWithoutQuorumNamesTheStepsBeforeTheReplacement() throws IOException {
         var kept = test.node("n1");
         var restored = test.node("n2");
-        var folder = test.cluster().folder(restored).resolve("data").toString();
-        stop(kept);
-        awaitAloneWithData(restored);
-        assertThat(restored.exec("cp", "-a", folder, folder + ".copy").succeeded()).isTrue();
-        mend();
+        copyDataWhileAlone(restored);
         restored.kill9();
         restored.revive();
 
-        assertThat(restored.exec("sh", "-c", "rm -r $0 && mv $0.copy $0", folder).succeeded()).isTrue();
+        restoreData(restored);
         assertThat(test.startDaemon(restored).waitFor(RECOVERY)).hasValue(1);
 
         test.await("the peer names the first step", RECOVERY, () -> test.cluster().crm(kept, "status").text()
                 .replaceAll("\\s+", " ").contains("first type 'systemctl stop quorated' on n2"));
+    }
+
+    private void copyDataWhileAlone(LabNode node) throws IOException {
+        stop(test.another(node));
+        awaitAloneWithData(node);
+        assertThat(node.exec("cp", "-a", data(node), data(node) + ".copy").succeeded()).isTrue();
+        mend();
+    }
+
+    private void restoreData(LabNode node) throws IOException {
+        assertThat(node.exec("sh", "-c", "rm -r $0 && mv $0.copy $0", data(node)).succeeded()).isTrue();
+    }
+
+    private String data(LabNode node) {
+        return test.cluster().folder(node).resolve("data").toString();
     }
 
     private void stop(LabNode node) throws IOException {
