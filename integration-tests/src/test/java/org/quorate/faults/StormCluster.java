@@ -60,6 +60,15 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
         }
     }
 
+    /** Turns a machine off for good, if it was added. */
+    void remove(LabNode node) throws IOException {
+        synchronized (lab) {
+            if (machines.remove(node)) {
+                node.kill9();
+            }
+        }
+    }
+
     private void keepBooting() {
         while (!hasEnded) {
             for (var node : machines) {

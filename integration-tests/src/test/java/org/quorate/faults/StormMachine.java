@@ -15,7 +15,7 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
     enum Trait {
         /** Two endless loops for each core. */
         BUSY,
-        /** n1's daemon loses the pages of the JVM's files once a second. */
+        /** n1's daemon loses the pages of the JVM's files once a second, unless it has locked them. */
         EVICTING,
         /** Each sync of a log takes {@link StormMachine#SLOW_SYNC} longer. */
         SLOW_DISK, NO_REAL_TIME, NO_CGROUP,

@@ -161,12 +161,15 @@ final class StormOperator {
         }
     }
 
-    private void replace(LabNode node) {
+    private void replace(LabNode node) throws IOException {
         // The unit would start the refused daemon again and again.
         cluster.type(node, patience, List.of("touch", UNIT_STOPPED));
         if (rejoin.isEmpty()) {
             var said = crm("cluster", "replace", node.name());
             rejoin = find(REJOIN, said.text());
+            if (said.text().contains("crm cluster remove " + Chore.NEWCOMER)) {
+                cancelJoin();
+            }
             if (rejoin.isEmpty() && round.shape() == StormShape.PAIR
                     && cluster.call(desk(), patience, "/v1/status").text().contains("force-quorum")) {
                 crm("cluster", "force-quorum", "test");
@@ -179,6 +182,13 @@ final class StormOperator {
             hasRejoined = said.succeeded()
                     && cluster.type(node, patience, List.of("rm", UNIT_STOPPED)).succeeded();
         });
+    }
+
+    /** The voters change one at a time, and the newcomer cannot be added while a voter is refused. */
+    private void cancelJoin() throws IOException {
+        cluster.remove(cluster.lab().client());
+        crm("cluster", "remove", Chore.NEWCOMER);
+        isFinished = true;
     }
 
     /** The data node at which the operator sits: the one that the fewest faults hit. */
