@@ -12,7 +12,7 @@ import org.quorate.dc.Deputy;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
-import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.membership.priority.RealTime;
 import org.quorate.state.ClusterState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

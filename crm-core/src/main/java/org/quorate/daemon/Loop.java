@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.ThreadPriority;
-import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.membership.priority.RealTime;
 import org.quorate.model.ResourceId;
 import org.quorate.node.Gathering;
 import org.quorate.node.LocalState;

@@ -20,7 +20,7 @@ import org.quorate.codec.CommandCodec;
 import org.quorate.daemon.alerts.Alerts;
 import org.quorate.membership.LocalReplica;
 import org.quorate.membership.assembly.MembershipAssembly;
-import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.membership.priority.RealTime;
 import org.quorate.membership.setup.Advice;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.ForcedQuorum;

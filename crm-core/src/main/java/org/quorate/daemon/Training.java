@@ -36,7 +36,7 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.MemberRole;
 import org.quorate.membership.assembly.PeerSettings;
-import org.quorate.membership.heartbeat.RealTime;
+import org.quorate.membership.priority.RealTime;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;

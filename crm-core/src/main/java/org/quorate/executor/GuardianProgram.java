@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.membership.priority.UrgentProcess;
 
 /** How the guardian is run on this node. */
 record GuardianProgram(List<String> command, Path log) {
@@ -30,14 +31,14 @@ record GuardianProgram(List<String> command, Path log) {
 
     /** Starts the guardian that stays. It writes one line to that file when it is ready. */
     Process watch(Path ready) throws IOException {
-        return builder().redirectOutput(ready.toFile()).start();
+        return UrgentProcess.start(builder().redirectOutput(ready.toFile()));
     }
 
     /** Starts a guardian that only does what is due or asked for. */
     Process runOnce() throws IOException {
         var builder = builder().redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.command().add("now");
-        return builder.start();
+        return UrgentProcess.start(builder);
     }
 
     private ProcessBuilder builder() {

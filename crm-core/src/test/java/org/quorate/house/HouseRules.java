@@ -134,7 +134,8 @@ final class HouseRules {
                 .that(DescribedPredicate.not(resideInAnyPackage(ROOT + "daemon..", ROOT + "membership..")))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage(ROOT + "membership.*..", "org.apache.ratis..")
-                        .and(DescribedPredicate.not(resideInAnyPackage(ROOT + "membership.libc"))))
+                        .and(DescribedPredicate.not(
+                                resideInAnyPackage(ROOT + "membership.libc", ROOT + "membership.priority"))))
                 .as("only daemon knows how membership is made: heartbeat, ratis and their assembly");
     }
 

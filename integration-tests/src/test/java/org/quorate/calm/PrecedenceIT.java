@@ -20,6 +20,11 @@ class PrecedenceIT {
             exec sleep 1000
             """;
 
+    private static final String INHERITABLE = """
+            daemon=$(grep -slx quorate-loop /proc/[0-9]*/task/*/comm | cut -d / -f 3)
+            chrt --all-tasks --pid "${daemon:?}" 2>/dev/null | grep 'SCHED_RR$'
+            """;
+
     @Test
     @Timeout(120)
     void theDaemonIsLockedInMemoryAndAheadOfItsServices() throws IOException {
@@ -29,6 +34,7 @@ class PrecedenceIT {
             var daemon = Path.of("/proc/" + test.cluster().daemon(node).pid());
             assertThat(Files.readString(daemon.resolve("status"))).containsPattern("VmLck:\\s+[1-9]");
             test.await("all threads are favoured", ClusterUnderTest.RECOVERY, () -> areAllFavoured(daemon));
+            assertThat(node.exec("sh", "-c", INHERITABLE).text()).as("inheritable priorities").isEmpty();
             if (Files.exists(daemon.resolve("autogroup"))) {
                 assertThat(Files.readString(daemon.resolve("autogroup"))).endsWith("nice -10\n");
             }

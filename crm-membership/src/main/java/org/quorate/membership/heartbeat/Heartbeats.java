@@ -27,6 +27,7 @@ import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.setup.Advice;
+import org.quorate.membership.priority.RealTime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,4 +1,4 @@
-package org.quorate.membership.heartbeat;
+package org.quorate.membership.priority;
 
 import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;

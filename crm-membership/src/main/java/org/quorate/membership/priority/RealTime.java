@@ -1,4 +1,4 @@
-package org.quorate.membership.heartbeat;
+package org.quorate.membership.priority;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.libc.LibcFunction;
 import org.slf4j.Logger;
@@ -88,7 +89,7 @@ public final class RealTime {
      * Requests real-time priority for HotSpot's VM thread and returns the priority granted. With several
      * nodes it gets none, because it ends a training run with seconds of work.
      */
-    static ThreadPriority askForVirtualMachine() {
+    public static ThreadPriority askForVirtualMachine() {
         return virtualMachine().filter(_ -> !Boolean.getBoolean(SEVERAL_NODES))
                 .map(thread -> ask(thread, Level.HEARTBEATS, LIBC)).orElse(ThreadPriority.NONE);
     }
@@ -129,26 +130,53 @@ public final class RealTime {
      */
     static synchronized ThreadPriority ask(int thread, Level level, SymbolLookup libc) {
         favour(thread, COMPUTING_NICENESS, libc);
-        return Runtime.getRuntime().availableProcessors() > 1
-                && schedule(thread, SCHED_RR, level.priority, libc)
+        return hasSeveralProcessors()
+                && schedule(thread, SCHED_RR | SCHED_RESET_ON_FORK, level.priority, libc)
                         ? ThreadPriority.REAL_TIME
                         : favour(thread, LOWEST_NICENESS, libc);
+    }
+
+    /**
+     * Lets this one child inherit the highest priority, if that is permitted. The JDK may start a thread that
+     * waits for the child. That thread loses the priority again, or it could pass it on to a service.
+     */
+    static synchronized Process startWithPriority(ProcessBuilder builder) throws IOException {
+        if (favour(CALLING_THREAD, LOWEST_NICENESS, LIBC) == ThreadPriority.NONE) {
+            return builder.start();
+        }
+        if (!hasSeveralProcessors() || !schedule(CALLING_THREAD, SCHED_RR, HIGHEST, LIBC)) {
+            schedule(CALLING_THREAD, SCHED_OTHER, 0, LIBC);
+        }
+        var earlier = Set.copyOf(threads());
+        try {
+            return builder.start();
+        } finally {
+            for (int thread : threads()) {
+                if (!earlier.contains(thread) && GET_PRIORITY.call(PRIO_PROCESS, thread) == LOWEST_NICENESS) {
+                    favour(thread, COMPUTING_NICENESS, LIBC);
+                }
+            }
+            favour(CALLING_THREAD, LOWEST_NICENESS, LIBC);
+        }
+    }
+
+    private static boolean hasSeveralProcessors() {
+        return Runtime.getRuntime().availableProcessors() > 1;
     }
 
     /** The system call itself where its number is known, because musl's function only fails. */
     private static boolean schedule(int thread, int policy, int priority, SymbolLookup libc) {
         var number = SCHED_SETSCHEDULER.get(System.getProperty("os.arch"));
-        int flagged = policy | SCHED_RESET_ON_FORK;
         try (var arena = Arena.ofConfined()) {
             long parameters = arena.allocateFrom(ValueLayout.JAVA_INT, priority).address();
             return (number == null
-                    ? LibcFunction.in(libc, "sched_setscheduler").call(thread, flagged, parameters)
-                    : LibcFunction.in(libc, "syscall").call(number, thread, flagged, parameters)) == 0;
+                    ? LibcFunction.in(libc, "sched_setscheduler").call(thread, policy, parameters)
+                    : LibcFunction.in(libc, "syscall").call(number, thread, policy, parameters)) == 0;
         }
     }
 
     private static ThreadPriority favour(int thread, int niceness, SymbolLookup libc) {
-        return schedule(thread, SCHED_OTHER, 0, libc)
+        return schedule(thread, SCHED_OTHER | SCHED_RESET_ON_FORK, 0, libc)
                 && LibcFunction.in(libc, "setpriority").call(PRIO_PROCESS, thread, niceness) == 0
                         ? ThreadPriority.FAVOURED
                         : ThreadPriority.NONE;

@@ -1,4 +1,4 @@
-package org.quorate.membership.heartbeat;
+package org.quorate.membership.priority;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

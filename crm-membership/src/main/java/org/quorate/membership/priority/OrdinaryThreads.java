@@ -1,4 +1,4 @@
-package org.quorate.membership.heartbeat;
+package org.quorate.membership.priority;
 
 import java.io.IOException;
 import java.nio.file.Files;
