@@ -3,6 +3,7 @@ package org.quorate.machines;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -89,6 +90,23 @@ class DatabaseIT {
             mended = kernelLog.get(i).contains(MENDED) ? i + 1 : mended;
         }
         return kernelLog.subList(mended, kernelLog.size());
+    }
+
+    /** The storm and the comparisons rely on the same check. */
+    @Test
+    void aPlantedLossOfARowIsFound() throws IOException {
+        renumber(7, -7);
+        var missing = MysqlDrbd.missingUpTo(test.lab(), writer.good());
+        renumber(-7, 7);
+
+        assertThat(missing).containsExactly(7);
+    }
+
+    private void renumber(int row, int number) throws IOException {
+        var words = new ArrayList<>(MysqlDrbd.client());
+        words.add("--execute=update written set row = " + number + " where row = " + row);
+        var said = test.lab().client().exec(words, ClusterUnderTest.RECOVERY);
+        assertThat(said.succeeded()).as(said.text()).isTrue();
     }
 
     @Test
