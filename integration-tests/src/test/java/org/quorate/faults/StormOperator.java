@@ -170,8 +170,7 @@ final class StormOperator {
             if (said.text().contains("crm cluster remove " + Chore.NEWCOMER)) {
                 cancelJoin();
             }
-            if (rejoin.isEmpty() && round.shape() == StormShape.PAIR
-                    && cluster.call(desk(), patience, "/v1/status").text().contains("force-quorum")) {
+            if (rejoin.isEmpty() && needsForcedQuorum()) {
                 crm("cluster", "force-quorum", "test");
             }
         }
@@ -182,6 +181,13 @@ final class StormOperator {
             hasRejoined = said.succeeded()
                     && cluster.type(node, patience, List.of("rm", UNIT_STOPPED)).succeeded();
         });
+    }
+
+    /** A fenced pair must go on by itself, unless the node that is left has rebooted and may not shoot. */
+    private boolean needsForcedQuorum() {
+        var status = cluster.call(desk(), patience, "/v1/status").text();
+        return round.shape().isPair() && status.contains("force-quorum")
+                && (!round.shape().hasFenceDevice() || status.contains("has left or was restarted"));
     }
 
     /** The voters change one at a time, and the newcomer cannot be added while a voter is refused. */
