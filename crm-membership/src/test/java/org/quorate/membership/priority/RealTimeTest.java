@@ -28,10 +28,8 @@ class RealTimeTest {
          */
         static ThreadScheduling of(String stat) {
             var fields = stat.substring(stat.lastIndexOf(')') + 2).split("\\s+", -1);
-            int policy = Integer.parseInt(fields[41 - 3]);
-            // The niceness of a real-time thread has no effect.
-            return new ThreadScheduling(policy, Integer.parseInt(fields[40 - 3]),
-                    policy == ROUND_ROBIN ? 0 : Integer.parseInt(fields[19 - 3]));
+            return new ThreadScheduling(Integer.parseInt(fields[41 - 3]), Integer.parseInt(fields[40 - 3]),
+                    Integer.parseInt(fields[19 - 3]));
         }
 
         static ThreadScheduling ofThisThread() {
@@ -101,7 +99,8 @@ class RealTimeTest {
 
     private static ThreadScheduling expected(ThreadPriority given, int priority) {
         return switch (given) {
-            case REAL_TIME -> new ThreadScheduling(ThreadScheduling.ROUND_ROBIN, priority, 0);
+            case REAL_TIME -> new ThreadScheduling(ThreadScheduling.ROUND_ROBIN, priority,
+                    onNewThread(RealTime::favourThisThread) == ThreadPriority.FAVOURED ? -10 : 0);
             case FAVOURED -> new ThreadScheduling(0, 0, -20);
             case NONE -> ThreadScheduling.ORDINARY;
         };
