@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,15 +34,6 @@ class CopiedNodeTest {
 
     @AutoClose
     private TestCluster cluster = new TestCluster(Path.of("unset"));
-
-    private void copy(NodeName name) throws IOException {
-        var from = cluster.dataFolder(name);
-        try (var files = Files.walk(from)) {
-            for (var file : files.filter(file -> !file.endsWith("in_use.lock")).toList()) {
-                Files.copy(file, folder.resolve("copy").resolve(from.relativize(file).toString()));
-            }
-        }
-    }
 
     private Membership startCopyOf(NodeName name, List<MembershipEvent> events) throws LogStartFailed {
         var peers = new TreeMap<>(cluster.peers);
@@ -76,7 +66,7 @@ class CopiedNodeTest {
         cluster = new TestCluster(folder, "n1", "n2", "n3").insecure().startAll();
         assertThat(cluster.leader().submit("before")).isInstanceOf(Submission.Agreed.class);
         var original = isLeaders ? cluster.leader() : cluster.follower();
-        copy(original.name());
+        DiskEdits.copy(cluster.dataFolder(original.name()), folder.resolve("copy"));
 
         var tries = CompletableFuture.supplyAsync(
                 () -> IntStream.range(0, 5).filter(_ -> isRejected(original.name())).count());

@@ -57,10 +57,7 @@ class DamagedLogTest {
                     .until(() -> !find("snapshot.*md5").isEmpty() && find("log_0-.*").isEmpty());
         }
         var asItIs = folder.resolve("as-it-is");
-        // The log grows during the copy, and a crash never leaves the mark ahead of it.
-        var mark = Files.readAllBytes(cluster.dataFolder(N1).resolve("applied"));
         DiskEdits.copy(cluster.dataFolder(N1), asItIs);
-        Files.write(asItIs.resolve("applied"), mark);
         cluster.crash(node);
         DiskEdits.delete(cluster.dataFolder(N1));
         Files.move(asItIs, cluster.dataFolder(N1));

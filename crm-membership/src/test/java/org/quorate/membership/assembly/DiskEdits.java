@@ -1,6 +1,11 @@
 package org.quorate.membership.assembly;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.List;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,11 +17,36 @@ final class DiskEdits {
 
     private DiskEdits() {}
 
-    static void copy(Path from, Path to) throws IOException {
-        try (var files = Files.walk(from)) {
-            for (var file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file).toString()));
+    /** Copies a folder as it was at one moment. A running node may write and rename files meanwhile. */
+    static void copy(Path from, Path to) {
+        await().atMost(TestCluster.LIMIT).pollDelay(Duration.ZERO).pollInSameThread()
+                .ignoreExceptionsMatching(DiskEdits::hasVanished).until(() -> copyIfUnchanged(from, to));
+    }
+
+    private static boolean hasVanished(Throwable error) {
+        return error instanceof NoSuchFileException || error.getCause() instanceof NoSuchFileException;
+    }
+
+    private static boolean copyIfUnchanged(Path from, Path to) throws IOException {
+        if (Files.exists(to)) {
+            delete(to);
+        }
+        var names = names(from);
+        for (var name : names) {
+            Files.copy(from.resolve(name), to.resolve(name));
+        }
+        for (var name : names) {
+            var copy = to.resolve(name);
+            if (Files.isRegularFile(copy) && Files.mismatch(from.resolve(name), copy) >= 0) {
+                return false;
             }
+        }
+        return names.equals(names(from));
+    }
+
+    private static List<Path> names(Path folder) throws IOException {
+        try (var files = Files.walk(folder)) {
+            return files.map(folder::relativize).sorted().toList();
         }
     }
 
