@@ -3,6 +3,7 @@ package Groups;
 use strict;
 use warnings;
 use Files qw(entries lines name_of put);
+use Kernel;
 
 my $folder;
 
@@ -57,10 +58,16 @@ sub is_frozen {
     return scalar grep { $_ eq 'frozen 1' } lines("$folder/$resource/cgroup.events");
 }
 
-# Whether a thread sleeps in a system call that a freeze does not interrupt. That call may still have an effect.
+# Whether a thread sleeps in a system call that a freeze does not interrupt, and that may still have an effect.
 sub waits_in_the_kernel {
     my ($resource) = @_;
-    return scalar grep { /.*\) D / } map { lines("/proc/$_/stat") } threads($resource);
+    # The thread may have woken and frozen before its call was read, so its state is read again.
+    return scalar grep { sleeps_deeply($_) && Kernel::may_reach_out($_) && sleeps_deeply($_) } threads($resource);
+}
+
+sub sleeps_deeply {
+    my ($thread) = @_;
+    return scalar grep { /.*\) D / } lines("/proc/$thread/stat");
 }
 
 # Sends SIGKILL to the members, and returns their pids. Before Linux 5.14 there is no cgroup.kill, and the freeze

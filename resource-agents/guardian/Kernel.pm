@@ -1,15 +1,17 @@
-# The system calls that Perl has no function for: the clock, the priority, and locked memory.
+# What needs the numbers of system calls: the clock, the priority, locked memory, and what a thread is doing.
 package Kernel;
 use strict;
 use warnings;
 use Config;
-use Files qw(put);
+use Files qw(lines put);
 use constant CLOCK_BOOTTIME => 7;
 use constant { SCHED_OTHER => 0, SCHED_FIFO => 1, REAL_TIME_PRIORITY => 20 };
 use constant { PRIO_PROCESS => 0, LEAST_NICE => -20, SOMEWHAT_FAVOURED => -10 };
 use constant MCL_CURRENT => $Config{archname} =~ /^(?:powerpc|ppc)/ ? 0x2000 : 1;
 
 my ($clock_gettime, $sched_setscheduler, $mlockall) = numbers();
+# In place of a call, the kernel shows -1 for a page fault, and a word for a thread that has woken.
+my %stays_inside = map { $_ => 1 } -1, 'running', process_calls();
 
 # The numbers of these three calls, which depend on the processor.
 sub numbers {
@@ -22,6 +24,22 @@ sub numbers {
         : $kind =~ /^arm/                           ? (263, 156, 152)
         : $kind =~ /^i\d86/                         ? (265, 156, 152)
         :   die "no way to read the clock is known for $kind\n";
+}
+
+# The numbers of exit, exit_group, execve, clone and clone3, and of fork and vfork where they exist.
+sub process_calls {
+    my $kind = $Config{archname};
+    return
+          $kind =~ /^x86_64/                        ? (60, 231, 59, 56, 435, 57, 58)
+        : $kind =~ /^(?:aarch64|riscv64|loongarch)/ ? (93, 94, 221, 220, 435)
+        :   ();
+}
+
+# False if the thread only waits for a page, or begins or ends a process. The latter waits whenever any process of
+# the machine moves between groups. True if the kernel does not tell.
+sub may_reach_out {
+    my ($thread) = @_;
+    return !grep { /^(\S+)/ && $stays_inside{$1} } lines("/proc/$thread/syscall");
 }
 
 # Reads CLOCK_BOOTTIME in ms, which the daemon also uses. /proc/uptime is unsuitable, because in a container it may

@@ -100,7 +100,8 @@ final class RoundRun {
                 cluster.wire(),
                 Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
         var result = new RoundResult(seen, lines, unhealed, storm.until() - calm);
-        if (!result.hasPassed()) {
+        // A scripted round has checks of its own, which come later.
+        if (!result.hasPassed() || round.seed() == StormRound.SCRIPTED) {
             cluster.keep(result.folder());
             Files.writeString(result.folder().resolve("story.txt"), result.story());
         }
