@@ -27,7 +27,6 @@ my %dying;
 # A lane runs one child at a time, for all the cases that have gathered meanwhile. Only the sweep is no part of
 # the deadline's work, and has no real-time priority.
 my %lanes = (
-    strays  => { work => \&take_in },
     starts  => { work => \&end_starts },
     outside => { work => \&end_outsiders },
     undo    => { work => \&undo },
@@ -42,13 +41,6 @@ sub begin {
 sub of_pauses {
     my @cases = @_;
     push @{ $lanes{sweep}{waiting} }, map { { resource => $_->{resource}, is_paused => 1 } } @cases;
-    return;
-}
-
-# The kernel can take tens of ms to move a process into a group.
-sub of_strays {
-    my ($resource, @pids) = @_;
-    push @{ $lanes{strays}{waiting} }, map { { resource => $resource, is_paused => 1, pid => $_ } } @pids;
     return;
 }
 
@@ -78,8 +70,10 @@ sub of_unlisted {
     return;
 }
 
-# Collects the children that have ended, and starts new ones. Returns whether there is more to do.
+# Collects the children that have ended, and starts new ones. Returns whether there is more to do. On a crowded
+# machine a fork can wait for over 100 ms, so no sweep begins while a deadline is near.
 sub advance {
+    my ($is_deadline_near) = @_;
     my %ended;
     while ((my $child = waitpid(-1, WNOHANG)) > 0) {
         $ended{$child} = 1;
@@ -92,9 +86,9 @@ sub advance {
             $ended{ $lane->{child} } = 1;
         }
         finish($name) if $lane->{child} && $ended{ $lane->{child} };
-        start($name) if !$lane->{child} && $lane->{waiting};
+        start($name) if !$lane->{child} && $lane->{waiting} && !($name eq 'sweep' && $is_deadline_near);
     }
-    return scalar grep { $_->{child} } values %lanes;
+    return scalar grep { $_->{child} || @{ $_->{waiting} // [] } } values %lanes;
 }
 
 sub start {
@@ -133,12 +127,6 @@ sub finish {
         Closings::move_on($_, 'killed') for @{ $case->{orders} };
     }
     main::note('gave up resources: ' . join ' ', map { $_->{resource} } @ended);
-    return;
-}
-
-sub take_in {
-    my @strays = @_;
-    Groups::take_in(@$_{qw(resource pid)}) for @strays;
     return;
 }
 

@@ -1,5 +1,5 @@
 # Pauses and kills resources. What is done here takes the same time however many other processes the machine has,
-# and nothing here waits. Aftermath does the rest.
+# and nothing here waits for them. Aftermath does the rest.
 #
 # The run folder contains:
 #   paused/RESOURCE     exists from before a resource is frozen until it is resumed or killed
@@ -15,6 +15,8 @@
 #   strays              for a pause, the pids that were outside its control group at the last look
 #   killed              the pids that were killed, as keys
 #   keeps_an_address    whether the kernel has refused to remove one
+#   write               for a pause, the write that freezes its group; see GroupWriter
+#   was_held_up         whether that write had to wait for the kernel
 #   confirm_by          for a pause, the time by which the kernel must have confirmed the freeze
 package Enforcement;
 use strict;
@@ -24,6 +26,7 @@ use Aftermath;
 use Budget;
 use Closings;
 use Files qw(entries lines name_of put);
+use GroupWriter;
 use Groups;
 use Kernel;
 use Processes;
@@ -66,6 +69,7 @@ sub enforce {
     }
     kill_processes(@killed);
     Processes::kill_agents(keys %cases);
+    GroupWriter::settle();
     my $removed = remove_addresses(@frozen, @killed);
     my $now = Kernel::boot_ms();
     for my $case (@frozen) {
@@ -98,10 +102,12 @@ sub may_pause {
 
 sub freeze {
     my ($case) = @_;
-    return put("$run/paused/$case->{resource}", "\n") && Groups::freeze($case->{resource});
+    put("$run/paused/$case->{resource}", "\n") or return 0;
+    $case->{write} //= GroupWriter::ask(freeze => $case->{resource});
+    return 1;
 }
 
-# All strays are stopped first, because a write to a group waits for every move between groups.
+# Signals wait for no lock. The write to the group also gets the processes that are born meanwhile.
 sub kill_processes {
     my @cases = @_;
     for my $case (@cases) {
@@ -110,7 +116,10 @@ sub kill_processes {
         kill 'STOP', map { ($_, -$_) } @{ $case->{known} };
     }
     for my $case (@cases) {
-        $case->{killed} = { map { $_ => 1 } Groups::kill_members($case->{resource}), @{ $case->{known} } };
+        my @members = grep { $_ > 1 } Groups::members($case->{resource});
+        $case->{killed} = { map { $_ => 1 } @members, @{ $case->{known} } };
+        kill 'KILL', @members;
+        GroupWriter::ask(kill => $case->{resource});
         kill 'KILL', map { ($_, -$_) } @{ $case->{known} } if !$case->{is_outside};
         Closings::move_on($_, 'killing') for @{ $case->{orders} };
     }
@@ -123,6 +132,14 @@ sub confirm {
     my (@paused, @killed);
     for my $case (@freezing{ sort keys %freezing }) {
         my $is_late = Kernel::boot_ms() >= $case->{confirm_by};
+        if (!$case->{write}{has_worked}) {
+            $case->{was_held_up} = 1;
+            my $is_refused = defined $case->{write}{has_worked};
+            # An earlier pause, or another guardian, may have made the same write.
+            push @killed, delete $freezing{ $case->{resource} }
+                if $is_refused || $is_late && !Groups::is_told_to_freeze($case->{resource});
+            next;
+        }
         my $is_frozen = !@{ $case->{strays} // [] } && Groups::is_frozen($case->{resource});
         # A process can still leave while its group is freezing, so the last look comes after that.
         gather_strays($case) if !$case->{strays} || @{ $case->{strays} } || $is_frozen || $is_late;
@@ -133,7 +150,7 @@ sub confirm {
         push @{ $is_certain ? \@paused : \@killed }, $case;
     }
     kill_processes(@killed);
-    Budget::down(map { @{ $_->{orders} } } grep { @{ $_->{strays} } } @killed);
+    Budget::down(map { @{ $_->{orders} } } grep { $_->{was_held_up} || @{ $_->{strays} } } @killed);
     # An agent may have added one before it was killed.
     remove_addresses(grep { $_->{start} } @paused);
     Closings::move_on($_, 'paused') for map { @{ $_->{orders} } } @paused;
@@ -149,7 +166,7 @@ sub gather_strays {
     my ($case) = @_;
     my %earlier = map { $_ => 1 } @{ $case->{strays} // [] };
     $case->{strays} = [ Strays::find($case->{resource}, @{ $case->{known} }) ];
-    Aftermath::of_strays($case->{resource}, grep { !$earlier{$_} } @{ $case->{strays} });
+    GroupWriter::ask(take_in => $case->{resource}, $_) for grep { !$earlier{$_} } @{ $case->{strays} };
     return;
 }
 

@@ -53,6 +53,11 @@ sub thaw {
     return control($resource, 'cgroup.freeze', '0');
 }
 
+sub is_told_to_freeze {
+    my ($resource) = @_;
+    return scalar grep { $_ eq '1' } lines("$folder/$resource/cgroup.freeze");
+}
+
 sub is_frozen {
     my ($resource) = @_;
     return scalar grep { $_ eq 'frozen 1' } lines("$folder/$resource/cgroup.events");

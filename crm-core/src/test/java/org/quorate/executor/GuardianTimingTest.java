@@ -86,6 +86,19 @@ class GuardianTimingTest {
     }
 
     @Test
+    void forksNoSweepJustBeforeADeadline() throws IOException {
+        var soon = Duration.ofMillis(400);
+        var slack = Duration.ofSeconds(1);
+
+        guardian.instruct(SampleHolds.orders(ZERO,
+                Map.of("web", SampleHolds.due(ZERO, slack), "db", SampleHolds.due(soon, slack))));
+
+        awaitLog("gave up resources");
+        assertThat(Files.readAllLines(shop.settings.folders().run().resolve("guardian.log")))
+                .anyMatch(line -> line.matches("\\d+ gave up resources: (web db|db web)"));
+    }
+
+    @Test
     void isLockedInMemory() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "needs the right to lock memory");
 
