@@ -1,6 +1,7 @@
 package org.quorate.daemon;
 
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,6 +52,7 @@ final class MachineChecks {
                 .forEach(notice -> found.add(notice.getValue()));
 
         disk().ifPresent(found::add);
+        MemoryCheck.finding(Path.of("/proc")).ifPresent(found::add);
         for (var voter : voters) {
             var status = state.nodes().get(voter.name());
             if (!voter.name().equals(settings.node())) {

@@ -121,6 +121,11 @@ class SystemdIT {
     }
 
     @Test
+    void theKernelLeavesLockedPagesWhereTheyAre() throws IOException {
+        assertThat(type(test.active("web"), "cat /proc/sys/vm/compact_unevictable_allowed")).isEqualTo("0");
+    }
+
+    @Test
     void aUnitIsStoppedAndStarted() throws IOException {
         var serves = test.active("web");
         int before = story(serves).size();
