@@ -170,6 +170,10 @@ final class StormOperator {
             if (said.text().contains("crm cluster remove " + Chore.NEWCOMER)) {
                 cancelJoin();
             }
+            // Nobody takes over from a node in maintenance, so this chore cannot wait for the node's return.
+            if (said.text().contains("may still run") && chore.is(Chore.Kind.MAINTENANCE, node.name())) {
+                finish();
+            }
             if (rejoin.isEmpty() && needsForcedQuorum()) {
                 crm("cluster", "force-quorum", "test");
             }
