@@ -182,8 +182,9 @@ final class StormOperator {
             var said = cluster.type(node, patience,
                     List.of("sh", "-c", line + " --settings $QUORATE_SETTINGS"));
             tell(node, line, said);
+            // A fencing may have rebooted the node meanwhile, and its unit is then started already.
             hasRejoined = said.succeeded()
-                    && cluster.type(node, patience, List.of("rm", UNIT_STOPPED)).succeeded();
+                    && cluster.type(node, patience, List.of("rm", "-f", UNIT_STOPPED)).succeeded();
         });
     }
 
