@@ -96,11 +96,12 @@ final class Loop implements AutoCloseable {
                 }
                 case News.MustEnd(var why) -> {
                     LOG.error("{}; this node releases its resources and exits", why);
+                    // With nothing to stop, the next step ends the daemon.
+                    effects.fail(why);
                     events.add(new NodeEvent.LeaveAsked());
                     handle(events);
                     events.clear();
                     handle(List.of(new NodeEvent.LeaseEnded(local.mine(), why)));
-                    effects.fail(why);
                 }
             }
         }

@@ -105,7 +105,7 @@ class JoinGateTest {
     }
 
     /** A fake membership in which the test controls which voters are heard. */
-    private static final class Heard implements Membership {
+    static final class Heard implements Membership {
 
         private final SortedMap<NodeName, Duration> ages = new ConcurrentSkipListMap<>();
 
