@@ -71,6 +71,13 @@ class ExamplesIT {
         test.await("the client is served", OUTAGE_LIMIT, () -> poller.firstGoodSince(since).isPresent());
     }
 
+    /** A cluster is also settled while a resource waits for the attribute of its check. */
+    private LabNode awaitPlace(String resource) {
+        test.awaitView(resource + " runs", OUTAGE_LIMIT,
+                view -> view.isSettled() && view.places().containsKey(resource));
+        return test.active(resource);
+    }
+
     private void awaitElsewhere(String resource, LabNode before) {
         test.awaitView(resource + " is on another node than " + before.name(), OUTAGE_LIMIT,
                 view -> view.places().containsKey(resource)
@@ -113,7 +120,7 @@ class ExamplesIT {
     @Test
     void theAzureEndpointPointsToTheWorkingServer() throws IOException {
         load("mysql-azure-endpoint", with(FOR_MYSQL, Map.of("/usr/bin/az", ExampleTexts.fake(cloud, "az"))));
-        var before = test.active("endpoint");
+        var before = awaitPlace("endpoint");
         assertThat(owner()).containsExactly(before.name());
 
         test.crm(before, "node", "standby", before.name());
@@ -133,7 +140,7 @@ class ExamplesIT {
     @Test
     void onlyOneNodeAnswersTheAzureLoadBalancer() throws IOException {
         load("mysql-azure-balancer", FOR_MYSQL);
-        var before = test.active("writer");
+        var before = awaitPlace("writer");
         assertThat(answering()).containsExactly(before.name());
 
         before.kill9();
@@ -160,7 +167,7 @@ class ExamplesIT {
     void theVpcAddressFailsOverThroughTheCloudCommand() throws IOException {
         loadText(ExampleTexts.alibabaVpc(cloud));
         var poller = test.lab().poll("10.77.0.100", 80);
-        var before = test.active("web");
+        var before = awaitPlace("web");
         awaitClient(poller, System.nanoTime());
 
         var begun = System.nanoTime();
@@ -178,7 +185,7 @@ class ExamplesIT {
         loadText(ExampleTexts.haproxy());
         var poller = test.lab().poll("10.77.0.100", 80);
         awaitClient(poller, System.nanoTime());
-        var before = test.active("vip");
+        var before = awaitPlace("vip");
 
         assertThat(before.exec("sh", "-c", "read -r pid <\"$(find /run -name quorate-anything-haproxy.pid)\""
                 + " && kill -STOP \"$pid\"").succeeded()).isTrue();
@@ -192,7 +199,7 @@ class ExamplesIT {
     @Test
     void aRouterThatIsCutOffKeepsTheGateway() throws IOException {
         load("two-routers", Map.of());
-        var before = test.active("gateway");
+        var before = awaitPlace("gateway");
 
         before.cutLink();
         try {
