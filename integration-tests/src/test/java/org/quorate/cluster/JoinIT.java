@@ -114,9 +114,14 @@ class JoinIT {
     void healthNamesTheTroubleOfAnotherMachine() throws IOException {
         must("arb", "mount -o remount,size=100m /var/lib");
 
-        assertThat(must("n1", "crm cluster health")).containsPattern("node arb: /var/lib/quorate has \\d+ "
-                + "MiB free")
-                .doesNotContainPattern("node n2: (?!its lease was renewed)");
+        var health = must("n1", "crm cluster health");
+
+        assertThat(health).containsPattern("node arb: /var/lib/quorate has \\d+ MiB free")
+                .doesNotContainPattern("node n2: (?!its lease was renewed|.*locked (in )?memory)");
+        // The nodes share the host's kernel, and no unit has started their daemons.
+        boolean mayMove = must("n2", "cat /proc/sys/vm/compact_unevictable_allowed || :").strip().equals("1");
+        assertThat(health.contains("node n2: the kernel may move locked memory"))
+                .isEqualTo(mayMove && !health.contains("node n2: quorated is not locked in memory"));
     }
 
     @Test
