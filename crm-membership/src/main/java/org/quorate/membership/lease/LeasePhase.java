@@ -84,7 +84,11 @@ final class LeasePhase {
         var before = step.standings().of(me);
         var list = step.standings().list();
         var timings = step.timings();
-        step.applied = step.applied.with(standings);
+        var position = step.applied;
+        step.applied = position.with(standings);
+        if (step.standings().votersVersion() != list.version()) {
+            step.book = step.book.naming(FormerList.after(position, step.standings(), step.self, step.now));
+        }
         step.holder = step.holder.afterVoterChange(list, step.standings().list());
         step.takeovers = TakeoverPhase.afterVoterChange(step, list);
         if (step.standings().of(me) == Standing.LOST && !me.incarnation().equals(Incarnation.NONE)) {

@@ -3,6 +3,7 @@ package org.quorate.membership.lease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
@@ -15,9 +16,10 @@ import org.quorate.membership.Standing;
  * @param heard when the newest two-way Renew of each incarnation came; kept for {@link #KEPT}
  * @param appliedIndexes the indexes in those Renews
  * @param memberAnswers when each owner was last answered "member"; kept for {@link #KEPT}
+ * @param former the list that its answers still name, if that is not the one that it has applied
  */
 record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedIndexes,
-        Readings<Owner> memberAnswers) {
+        Readings<Owner> memberAnswers, Optional<FormerList> former) {
 
     /** Longer than any takeover wait, so a forgotten answer is always old enough. */
     static final Duration KEPT = Duration.ofHours(1);
@@ -25,7 +27,11 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
     record Answered(VoterBook book, Message.Answer answer) {}
 
     static VoterBook startedAt(long now) {
-        return new VoterBook(now, Readings.empty(), Readings.empty(), Readings.empty());
+        return new VoterBook(now, Readings.empty(), Readings.empty(), Readings.empty(), Optional.empty());
+    }
+
+    VoterBook naming(Optional<FormerList> list) {
+        return new VoterBook(startedAt, heard, appliedIndexes, memberAnswers, list);
     }
 
     /** Checks the standing and records the time in one step. The answer must be sent only afterwards. */
@@ -33,12 +39,16 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
             long now) {
         var standing = applied.of(asker);
         var book = hearing(asker, renew, now);
+        if (former.isPresent() && !former.get().isNeeded(book, applied.standings(), now)) {
+            book = book.naming(Optional.empty());
+        }
         if (standing == Standing.MEMBER) {
             book = new VoterBook(startedAt, book.heard, book.appliedIndexes,
-                    memberAnswers.with(asker, now).from(now - KEPT.toNanos()));
+                    memberAnswers.with(asker, now).from(now - KEPT.toNanos()), book.former);
         }
+        long version = book.former.map(FormerList::version).orElse(applied.standings().votersVersion());
         return new Answered(book, new Message.Answer(renew.incarnation(), renew.sentAt(), standing,
-                applied.index(), applied.standings().votersVersion(), hears));
+                applied.index(), version, hears));
     }
 
     /** Only a two-way Renew counts as heard: a node that hears nobody is as good as dead. */
@@ -49,7 +59,7 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
         var times = heard.with(asker, now).from(now - KEPT.toNanos());
         var indexes = appliedIndexes.with(asker, renew.appliedIndex());
         return new VoterBook(startedAt, times,
-                indexes.size() == times.size() ? indexes : indexes.only(times::has), memberAnswers);
+                indexes.size() == times.size() ? indexes : indexes.only(times::has), memberAnswers, former);
     }
 
     /** The age of the last "member" answer. Defaults to the uptime, as an earlier life may have given one. */
