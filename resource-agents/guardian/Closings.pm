@@ -9,6 +9,7 @@
 #                     with the last one.
 #   asked/HOW.NAME.RESOURCE  the daemon asks to "pause", "kill" or "resume" the resource now. The file becomes the
 #                     mark, or for a resume the announcement.
+#   asked/wake        the daemon asks whether a guardian is at work; one that is removes the file
 #   opening/RESOURCE@PID@START-TICKS  announces that this process is about to thaw the resource or add its address
 #   spared            "PID START-TICKS" of the last daemon that obeys these files
 package Closings;
@@ -46,6 +47,7 @@ sub at_deadline {
 sub requests {
     my @requests;
     for my $file (entries("$run/asked")) {
+        unlink $file if name_of($file) eq 'wake';
         my ($how, $name, $resource) = name_of($file) =~ /^(pause|kill|resume)\.([^.]+)\.(.+)$/ or next;
         push @requests, { file => $file, how => $how, name => $name, resource => $resource };
     }

@@ -51,6 +51,9 @@ final class Isolator {
     }
 
     void isolate(NodeEffect.Isolate isolate) {
+        if (isolate.deadlineBootNanos() != Hold.NEVER) {
+            executor.pauses().wakeGuardian();
+        }
         for (var calls : isolate.chains()) {
             calls.forEach(call -> postponed.remove(call.resource()));
             Thread.ofVirtual().name("isolate").start(new Chain(calls, isolate.deadlineBootNanos())::run);

@@ -121,6 +121,11 @@ record Closings(Path run) {
                         .resolve(how.name().toLowerCase(Locale.ROOT) + "." + name + "." + resource));
     }
 
+    /** Asks for nothing but a sign of life: a guardian that is at work removes the file that is returned. */
+    Path wake() throws IOException {
+        return Files.writeString(run.resolve("asked/wake"), "");
+    }
+
     /**
      * Removes the marks that have ended, and returns whether the resource is then open. The guardian enforces
      * each deadline once, so a mark goes only when the guardian has a later one.

@@ -34,7 +34,7 @@ record GuardianProgram(List<String> command, Path log) {
         return UrgentProcess.start(builder().redirectOutput(ready.toFile()));
     }
 
-    /** Starts a guardian that only does what is due or asked for. */
+    /** Starts a guardian that only does what is asked for, or is due now or in a moment. */
     Process runOnce() throws IOException {
         var builder = builder().redirectOutput(ProcessBuilder.Redirect.DISCARD);
         builder.command().add("now");

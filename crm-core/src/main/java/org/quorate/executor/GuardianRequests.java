@@ -76,6 +76,11 @@ final class GuardianRequests {
         }
     }
 
+    /** Returns when a guardian is at work. One that stands in stays for a deadline that is near. */
+    void wake() throws IOException {
+        awaitBeginning(closings.wake());
+    }
+
     private String newName() {
         return ProcessHandle.current().pid() + "-" + lastNumber.incrementAndGet();
     }

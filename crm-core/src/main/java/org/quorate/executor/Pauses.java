@@ -127,6 +127,11 @@ public final class Pauses {
         }
     }
 
+    /** Call when stops with a deadline begin. Once they are late, no time is left to start a guardian. */
+    public void wakeGuardian() {
+        Thread.ofVirtual().name("wake-guardian").start(guarded(guardian::wake));
+    }
+
     /** Pauses the resource. If that is not certain, the resource is killed and the answer is false. */
     public void pause(String resource, Consumer<Boolean> isCertain) {
         inTurn(resource, () -> {

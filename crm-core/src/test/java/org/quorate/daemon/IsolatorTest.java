@@ -62,6 +62,8 @@ class IsolatorTest {
     void close() {
         executor.processes().killAll();
         executor.close();
+        await("the guardians' end").until(() -> ProcessHandle.current().children()
+                .noneMatch(child -> child.info().commandLine().orElse("").contains(folder.toString())));
     }
 
     private static AgentCall stop(String resource, String script) {
@@ -102,6 +104,8 @@ class IsolatorTest {
         isolator.postpone(new NodeEffect.Postpone(new ResourceId("web"), Duration.ofMinutes(1).toNanos()));
         now.set(2 * first);
         await().until(() -> Files.exists(folder.resolve("begun")));
+        await("a guardian, before any kill is asked for")
+                .until(() -> Files.exists(folder.resolve("run/guardian.log")));
 
         Files.createFile(folder.resolve("go"));
 
