@@ -170,8 +170,9 @@ final class StormOperator {
             if (said.text().contains("crm cluster remove " + Chore.NEWCOMER)) {
                 cancelJoin();
             }
-            // Nobody takes over from a node in maintenance, so this chore cannot wait for the node's return.
-            if (said.text().contains("may still run") && chore.is(Chore.Kind.MAINTENANCE, node.name())) {
+            // These chores can keep the node's resources from moving, so they cannot wait for its return.
+            if (said.text().contains("may still run")
+                    && (chore.kind() == Chore.Kind.MAINTENANCE || chore.kind() == Chore.Kind.STANDBY)) {
                 finish();
             }
             if (rejoin.isEmpty() && needsForcedQuorum()) {
