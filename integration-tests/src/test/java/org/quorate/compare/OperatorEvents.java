@@ -83,7 +83,8 @@ final class OperatorEvents {
             NodeScript.run(scene.serving(), "/usr/sbin/nginx -c /run/shared/nginx.conf >/dev/null 2>&1");
             scene.crm("resource", "maintenance", "server", "off");
             scene.beginAgain();
-            cutOff(scene, "ss -Hltn 'sport = :80'");
+            // A paused server keeps its socket, so only an answer shows that it runs.
+            cutOff(scene, "curl --silent --head --noproxy '*' --max-time 2 http://127.0.0.1/ || :");
         });
     }
 
