@@ -36,6 +36,10 @@ record EventLane(ComparedService service, List<ComparedEvent> events, boolean ta
                 .toList();
     }
 
+    boolean loadsManyResources() {
+        return events.stream().anyMatch(event -> event.name().equals(StartEvents.LOADING));
+    }
+
     boolean stallsDisks() {
         return events.stream().anyMatch(event -> event.name().contains(EquipmentEvents.STALLS));
     }

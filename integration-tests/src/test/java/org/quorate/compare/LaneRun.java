@@ -35,6 +35,9 @@ final class LaneRun implements AutoCloseable {
         var disks = Files.createTempDirectory(folder, product.title() + "-" + lane.service() + "-");
         name = String.valueOf(disks.getFileName());
         running = ComparedCluster.start(product, lane.service().nodes().withDisksUnder(disks), node -> {
+            if (lane.loadsManyResources()) {
+                Files.writeString(node.seenFromHere(node.disk().resolve("many-resources")), "");
+            }
             if (lane.stallsDisks()) {
                 NodeScript.runBundled(node, "own-disk.sh", product.data(node).toString());
             }

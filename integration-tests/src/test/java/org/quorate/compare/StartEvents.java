@@ -14,8 +14,9 @@ final class StartEvents {
 
     private static final int MANY = 1000;
     private static final Path STATES = Path.of("/run/many");
-    /** Pacemaker can need 11 minutes, and the budget needs its figure. */
+    /** Pacemaker can need 14 minutes, and the budget needs its figure. */
     private static final Duration LIMIT = Duration.ofMinutes(25);
+    static final String LOADING = MANY + " more resources are loaded";
     static final String SERVED = "served at";
     private static final String AGENTS = "the agents alone take";
     static final String ALL_RUN = "all run at";
@@ -43,7 +44,7 @@ final class StartEvents {
 
     /** The resources stay, so this must be the last event of its lane. */
     static ComparedEvent manyResources() {
-        return new ComparedEvent(MANY + " more resources are loaded", EventGoal.UNTOUCHED, scene -> {
+        return new ComparedEvent(LOADING, EventGoal.UNTOUCHED, scene -> {
             scene.sendClientAway();
             for (var node : scene.lab().nodes()) {
                 Files.createDirectories(node.seenFromHere(STATES));

@@ -7,6 +7,8 @@ for _ in $(seq 300); do
 done
 # sbd is ready only when Corosync runs, and Pacemaker looks for it only at its start.
 [ -z "${starting_sbd:-}" ] || wait "$starting_sbd"
+# The status of 1,000 resources does not fit the default of 128 KiB, and crm_mon then fails for good.
+[ ! -e /run/disk/many-resources ] || export PCMK_ipc_buffer=524288
 PCMK_logfile=/run/disk/pacemaker.log PCMK_logfacility=none pacemakerd &
 pacemaker=$!
 echo "$pacemaker" >/run/pacemakerd.pid
