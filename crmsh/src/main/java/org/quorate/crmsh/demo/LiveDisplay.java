@@ -18,13 +18,14 @@ final class LiveDisplay implements Display {
     private final long start = System.nanoTime();
     private List<String> table = List.of();
     private boolean isOpen = true;
+    private boolean isExiting;
 
     LiveDisplay(PrintStream out) {
         this.out = out;
         out.print(HIDE_CURSOR);
         out.flush();
         // Ctrl-C must not leave a terminal without a cursor.
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::close));
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::atExit));
     }
 
     @Override
@@ -69,8 +70,16 @@ final class LiveDisplay implements Display {
     }
 
     private void write(String text) {
-        out.print(text);
-        out.flush();
+        if (!isExiting) {
+            out.print(text);
+            out.flush();
+        }
+    }
+
+    /** Other threads run on while the program exits, and would go on with the story after a Ctrl-C. */
+    synchronized void atExit() {
+        close();
+        isExiting = true;
     }
 
     /** Removes the table and restores the cursor. */
