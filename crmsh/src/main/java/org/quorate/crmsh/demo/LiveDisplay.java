@@ -18,14 +18,13 @@ final class LiveDisplay implements Display {
     private final long start = System.nanoTime();
     private List<String> table = List.of();
     private boolean isOpen = true;
-    private boolean isExiting;
 
     LiveDisplay(PrintStream out) {
         this.out = out;
         out.print(HIDE_CURSOR);
         out.flush();
         // Ctrl-C must not leave a terminal without a cursor.
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::atExit));
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(this::close));
     }
 
     @Override
@@ -45,6 +44,10 @@ final class LiveDisplay implements Display {
     }
 
     private synchronized void above(String line) {
+        // After a Ctrl-C, other threads go on with the story until the program has exited.
+        if (!isOpen) {
+            return;
+        }
         var all = new StringBuilder(toTop()).append(line).append(CLEAR_LINE).append('\n');
         table.forEach(row -> all.append(row).append(CLEAR_LINE).append('\n'));
         write(all.toString());
@@ -70,16 +73,8 @@ final class LiveDisplay implements Display {
     }
 
     private void write(String text) {
-        if (!isExiting) {
-            out.print(text);
-            out.flush();
-        }
-    }
-
-    /** Other threads run on while the program exits, and would go on with the story after a Ctrl-C. */
-    synchronized void atExit() {
-        close();
-        isExiting = true;
+        out.print(text);
+        out.flush();
     }
 
     /** Removes the table and restores the cursor. */

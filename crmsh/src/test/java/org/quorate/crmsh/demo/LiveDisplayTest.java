@@ -10,13 +10,12 @@ import org.junit.jupiter.api.Test;
 class LiveDisplayTest {
 
     @Test
-    void theStoryEndsWhenTheProgramBeginsToExit() {
+    void theStoryEndsWhenTheDisplayIsClosed() {
         var written = new ByteArrayOutputStream();
-        try (var display = new LiveDisplay(new PrintStream(written, true, StandardCharsets.UTF_8))) {
-            display.event("n2", "is the DC");
-            display.atExit();
-            display.event("n2", "is a member");
-        }
+        var display = new LiveDisplay(new PrintStream(written, true, StandardCharsets.UTF_8));
+        display.event("n2", "is the DC");
+        display.close();
+        display.event("n2", "is a member");
 
         assertThat(written.toString(StandardCharsets.UTF_8)).contains("is the DC").endsWith("\033[?25h");
     }
