@@ -126,14 +126,27 @@ public final class ReopeningLog implements AgreedLog {
         });
     }
 
-    /** While the replica is closed, a submission waits for it within its limit. */
+    /** An entry that a replica gave back because it was closing goes to the next one, within the limit. */
     private CompletionStage<Submission> submitEntry(byte[] entry, Duration limit) {
-        var now = replica.opened();
-        if (now.isDone()) {
-            return now.join().submit(entry, limit);
+        long until = System.nanoTime() + limit.toNanos();
+        var opening = replica.opened();
+        return submitWhenOpen(opening, entry, limit).thenCompose(submission -> {
+            long left = until - System.nanoTime();
+            boolean wasClosed = opening.isDone() && open().filter(opening.join()::equals).isEmpty();
+            return submission instanceof Submission.Refused && wasClosed && left > 0
+                    ? submitEntry(entry, Duration.ofNanos(left))
+                    : CompletableFuture.completedFuture(submission);
+        });
+    }
+
+    /** While the replica is closed, a submission waits for it within its limit. */
+    private static CompletionStage<Submission> submitWhenOpen(CompletableFuture<RatisAgreedLog> opening,
+            byte[] entry, Duration limit) {
+        if (opening.isDone()) {
+            return opening.join().submit(entry, limit);
         }
         long until = System.nanoTime() + limit.toNanos();
-        return now.copy().orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS)
+        return opening.copy().orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS)
                 .thenCompose(log -> log.submit(entry, Duration.ofNanos(until - System.nanoTime())))
                 .exceptionally(_ -> new Submission.Refused("this node's replica is closed"));
     }

@@ -1,5 +1,6 @@
 package org.quorate.membership.assembly;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.quorate.membership.assembly.TestCluster.LIMIT;
@@ -85,6 +86,21 @@ class UnwritableLogTest {
         clearTheObstacles();
 
         assertRecovers(node);
+    }
+
+    @Test
+    void aSubmissionThatWaitsForALeaderOutlastsItsReplica() {
+        var node = cluster.leader();
+        cluster.running.values().forEach(each -> each.membership().replica().suspend());
+        node.membership().replica().resume();
+        var submission = node.membership().log().submit("meanwhile".getBytes(UTF_8), LIMIT);
+
+        node.membership().replica().suspend();
+        cluster.running.values().forEach(each -> each.membership().replica().resume());
+
+        assertThat(submission).succeedsWithin(LIMIT).isInstanceOf(Submission.Agreed.class);
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(node.state().lines()).containsOnlyOnce("meanwhile"));
     }
 
     private void assertRecovers(Node node) {
