@@ -20,9 +20,9 @@ resource mysql {
     }
     handlers {
         # The handlers call the commands in the distribution's lib/helpers. These are for DRBD 8.4; for
-        # DRBD 9 use crm-fence-peer.9.sh, and set unfence-peer to crm-unfence-peer.9.sh.
+        # DRBD 9 use crm-fence-peer.9.sh and crm-unfence-peer.9.sh.
         fence-peer "PATH=/opt/quorate/lib/helpers:$PATH /usr/lib/drbd/crm-fence-peer.sh";
-        after-resync-target "PATH=/opt/quorate/lib/helpers:$PATH /usr/lib/drbd/crm-unfence-peer.sh";
+        unfence-peer "PATH=/opt/quorate/lib/helpers:$PATH /usr/lib/drbd/crm-unfence-peer.sh";
     }
 
     on n1 { address 10.77.0.1:7789; }

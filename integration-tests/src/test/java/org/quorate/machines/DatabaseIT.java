@@ -35,6 +35,7 @@ class DatabaseIT {
 
     /** Written to the kernel log after a test has repaired its deliberate split brain. */
     private static final String MENDED = "the split brain of a test is mended";
+    private static final String BAN = "drbd-fence-by-handler-mysql-disks";
     private static final Pattern STEPS = Pattern
             .compile("type on (?<loses>\\S+): '(?<first>[^']+)' \\(.*?\\), '(?<second>[^']+)';"
                     + " then on (?<keeps>\\S+): '(?<third>[^']+)'");
@@ -119,6 +120,22 @@ class DatabaseIT {
         awaitOther(lost, off);
         test.mend();
         assertThat(test.active("database")).isNotEqualTo(lost);
+    }
+
+    /** DRBD calls its handler only once after a resync, and the daemon may be away just then. */
+    @Test
+    void aBanThatHasOutlastedTheResyncIsLifted() throws IOException {
+        var arbiter = test.node("arb");
+        test.await("an earlier test's ban is lifted", ClusterUnderTest.RECOVERY, () -> !hasBan());
+
+        test.crm(arbiter, "configure", "location", BAN, "disks", "rule", "$role=Master", "-inf:", "#uname",
+                "ne", test.active("database").name());
+
+        test.await("the ban is lifted", ClusterUnderTest.RECOVERY, () -> !hasBan());
+    }
+
+    private boolean hasBan() throws IOException {
+        return test.crm(test.node("arb"), "configure", "show").text().contains(BAN);
     }
 
     @Test

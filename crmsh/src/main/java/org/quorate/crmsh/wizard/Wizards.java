@@ -27,8 +27,9 @@ public final class Wizards {
             """;
     private static final String DISK = """
             primitive {id}-disk ocf:linbit:drbd params drbd_resource={drbd_resource} \
+            unfence_if_all_uptodate=true \
             op start timeout=240s op stop timeout=100s op promote timeout=90s op demote timeout=90s \
-            op notify timeout=90s op monitor interval=10s role=Promoted timeout=20s \
+            op notify timeout=90s op monitor interval=10s role=Promoted timeout=40s \
             op monitor interval=20s role=Unpromoted timeout=20s
             clone {id}-disks {id}-disk meta promotable=true promoted-max=1 clone-max=2 notify=true
             """;
