@@ -32,6 +32,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.Owner;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.node.LocalState;
@@ -271,6 +272,10 @@ final class Daemon implements AutoCloseable {
     /** Requests a clean leave; {@link #await} waits for it. */
     void leave() {
         loop.offer(new NodeEvent.LeaveAsked());
+    }
+
+    ThreadPriority urgency() {
+        return loop.urgency();
     }
 
     boolean leaseLasts(Duration length) {

@@ -1,10 +1,11 @@
 package org.quorate.daemon;
 
 import java.time.Duration;
+import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import org.quorate.executor.Throttle;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
-import org.quorate.model.Configuration;
 import org.quorate.state.Owners;
 
 /**
@@ -34,26 +35,22 @@ final class HeapKeeper {
 
     private HeapKeeper() {}
 
-    /**
-     * Runs until the JVM ends.
-     *
-     * @param leaseLasts whether this node's lease lasts that long from now
-     */
-    static void start(Supplier<Configuration> configuration, Predicate<Duration> leaseLasts) {
-        Thread.ofVirtual().name("heap").uncaughtExceptionHandler(Crash::end)
-                .start(() -> keep(configuration, leaseLasts));
+    /** Runs until the JVM ends. */
+    static void start(Daemon daemon) {
+        Thread.ofVirtual().name("heap").uncaughtExceptionHandler(Crash::end).start(() -> keep(daemon));
     }
 
-    private static void keep(Supplier<Configuration> configuration, Predicate<Duration> leaseLasts) {
+    private static void keep(Daemon daemon) {
         long live = AT_START;
         try {
             for (long look = 1;; look++) {
                 Thread.sleep(INTERVAL);
-                var now = configuration.get();
-                var detection = Owners.timings(now).failureDetection();
+                var now = daemon.control().state().configuration();
+                var detection = ownShare(Owners.timings(now).failureDetection(), daemon.urgency(),
+                        Throttle::loadOfThisMachine);
                 if (isOverdue(used(), live, detection) || (look % LOOKS == 0 && isDue(used(), live,
                         now.instances().size() + now.constraints().size(), detection))) {
-                    awaitRenewal(Owners.timings(now), leaseLasts);
+                    awaitRenewal(Owners.timings(now), daemon::leaseLasts);
                     System.gc();
                     live = used();
                 }
@@ -62,6 +59,17 @@ final class HeapKeeper {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /**
+     * The processor time that a collection gets within the detection. Without priority it shares its core.
+     *
+     * @param load the number of runnable processes per core
+     */
+    static Duration ownShare(Duration detection, ThreadPriority priority, DoubleSupplier load) {
+        return priority == ThreadPriority.NONE
+                ? detection.dividedBy(1 + Math.round(load.getAsDouble()))
+                : detection;
     }
 
     /**

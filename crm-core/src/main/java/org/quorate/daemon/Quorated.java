@@ -188,7 +188,7 @@ public final class Quorated {
         try (var daemon = Daemon.start(settings)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
             OrdinaryThreads.favour();
-            HeapKeeper.start(() -> daemon.control().state().configuration(), daemon::leaseLasts);
+            HeapKeeper.start(daemon);
             var why = daemon.await();
             if (!daemon.failure().isEmpty()) {
                 return refusedToServe(new Problem("", daemon.failure()));

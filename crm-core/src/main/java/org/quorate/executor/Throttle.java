@@ -9,7 +9,7 @@ import org.quorate.model.Configuration;
 import org.quorate.rules.ClusterOptions;
 
 /** Limits the concurrent agents on this node to the configured number, or to half of it under overload. */
-final class Throttle {
+public final class Throttle {
 
     private final int usual;
     private final DoubleSupplier load;
@@ -26,7 +26,7 @@ final class Throttle {
     }
 
     /** The one-minute load average per core; 0 if it is unavailable. */
-    static double loadOfThisMachine() {
+    public static double loadOfThisMachine() {
         try {
             return Double.parseDouble(Files.readString(Path.of("/proc/loadavg")).split(" ", 2)[0])
                     / Runtime.getRuntime().availableProcessors();

@@ -7,6 +7,9 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
 
 class HeapKeeperTest {
@@ -43,6 +46,14 @@ class HeapKeeperTest {
     void theLimitsFollowTheFailureDetection() {
         assertThat(HeapKeeper.isDue(300 * MIB, 40 * MIB, 1000, Duration.ofSeconds(3))).isTrue();
         assertThat(HeapKeeper.isDue(24 * MIB, 16 * MIB, 5, Duration.ofMillis(200))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, 0.2, true", "NONE, 2, false", "FAVOURED, 2, true", "REAL_TIME, 20, true"})
+    void aDaemonWithoutPriorityWaitsForAQuietMachine(ThreadPriority priority, double load, boolean isDue) {
+        var share = HeapKeeper.ownShare(Duration.ofSeconds(2), priority, () -> load);
+
+        assertThat(HeapKeeper.isDue(60 * MIB, 20 * MIB, 400, share)).isEqualTo(isDue);
     }
 
     @Test
