@@ -52,13 +52,13 @@ final class ClosedResources {
 
     /** Whether it is killed, and the node has no more to learn from its marks. */
     boolean isDoneWith(String resource) {
-        return !records.has(resource)
-                && (hold(resource).isEmpty() || (killedUpTo.containsKey(resource) && !isStruck(resource)));
+        return (hold(resource).isEmpty() || (killedUpTo.containsKey(resource) && !isStruck(resource)))
+                && !records.has(resource);
     }
 
     /** Whether it is paused, and the node has given it up. */
     boolean isToBeKilled(String resource) {
-        return records.has(resource) && isIn(Hold.Stage.KILLED, resource);
+        return isIn(Hold.Stage.KILLED, resource) && records.has(resource);
     }
 
     /** Takes note of a kill that has ended with these marks, and opens the resource if it may. */

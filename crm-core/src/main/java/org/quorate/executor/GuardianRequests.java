@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -28,12 +29,15 @@ final class GuardianRequests {
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration FIRST_LOOK = Duration.ofMillis(1);
     private static final Duration SLOWEST_LOOK = Duration.ofMillis(16);
+    /** Among all who wait, on average. Hundreds of them would otherwise take a whole processor. */
+    private static final Duration BETWEEN_ANY_LOOKS = Duration.ofMillis(1);
     /** The limit of guardians that may die over one request. */
     private static final int ATTEMPTS = 3;
 
     private final Closings closings;
     private final GuardianProgram program;
     private final AtomicLong lastNumber = new AtomicLong();
+    private final AtomicInteger waiting = new AtomicInteger();
     /** One run takes all requests that wait. */
     private final ReentrantLock secondRun = new ReentrantLock();
 
@@ -137,7 +141,7 @@ final class GuardianRequests {
         }
     }
 
-    private static boolean comesTrue(BooleanSupplier fact, Duration limit) {
+    private boolean comesTrue(BooleanSupplier fact, Duration limit) {
         long end = System.nanoTime() + limit.toNanos();
         long pause = FIRST_LOOK.toNanos();
         while (!fact.getAsBoolean()) {
@@ -145,7 +149,9 @@ final class GuardianRequests {
             if (left <= 0) {
                 return fact.getAsBoolean();
             }
-            LockSupport.parkNanos(Math.min(pause, left));
+            long ofAll = waiting.incrementAndGet() * BETWEEN_ANY_LOOKS.toNanos();
+            LockSupport.parkNanos(Math.min(Math.max(pause, ofAll), left));
+            waiting.decrementAndGet();
             pause = Math.min(2 * pause, SLOWEST_LOOK.toNanos());
         }
         return true;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
@@ -145,11 +144,10 @@ final class OrderFiles implements AutoCloseable {
     private static String text(ResourceId resource, Hold hold) {
         long afterBase = hold.follows() == Hold.Follows.LEASE ? hold.guardianOffset() : Hold.NEVER;
         var offsets = hold.offsets();
-        return Stream.of(resource, hold.isToBePaused() ? "pause" : "kill",
-                time(hold.guardianAt(GuardOrders.NO_BASE)), time(afterBase), hold.guard(), hold.holding(),
-                hold.stage(), hold.cap(), hold.follows(), offsets.release(), offsets.kill(),
-                offsets.guardian(),
-                offsets.reset()).map(String::valueOf).collect(Collectors.joining(" "));
+        return resource + (hold.isToBePaused() ? " pause " : " kill ")
+                + time(hold.guardianAt(GuardOrders.NO_BASE)) + " " + time(afterBase) + " " + hold.guard()
+                + " " + hold.holding() + " " + hold.stage() + " " + hold.cap() + " " + hold.follows() + " "
+                + offsets.release() + " " + offsets.kill() + " " + offsets.guardian() + " " + offsets.reset();
     }
 
     private static SortedMap<ResourceId, Hold> parse(List<String> lines) {
