@@ -21,6 +21,7 @@ import org.quorate.decision.StopgapPlan;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.Precedence;
 import org.quorate.history.EntryNotes;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
@@ -83,6 +84,10 @@ final class Effects {
     /** The effects on the replicated log, which the DC's thread uses too. */
     LogEffects log() {
         return log;
+    }
+
+    Precedence precedence() {
+        return parts.executor().precedence();
     }
 
     /** Completes with the reason when the daemon is to end. */

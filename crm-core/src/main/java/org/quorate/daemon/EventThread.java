@@ -77,6 +77,11 @@ final class EventThread<E> implements AutoCloseable {
         wake = bootNanos;
     }
 
+    /** Whether no event waits, and the timer is not due. For this thread only. */
+    boolean isIdle() {
+        return queue.isEmpty() && clock.nanos() < wake;
+    }
+
     /** Cancels the timer. For this thread only. */
     void cancelTimer() {
         wake = NEVER;
@@ -114,7 +119,7 @@ final class EventThread<E> implements AutoCloseable {
 
     /** Waits for an event, the timer or an interruption. */
     private void await() {
-        while (queue.isEmpty() && !thread.isInterrupted() && clock.nanos() < wake) {
+        while (isIdle() && !thread.isInterrupted()) {
             LockSupport.parkNanos(Math.min(wake - clock.nanos(), LONGEST_WAIT.toNanos()));
         }
     }

@@ -86,6 +86,9 @@ final class Loop implements AutoCloseable {
     }
 
     private void take(List<News> news) {
+        if (urgency() == ThreadPriority.NONE) {
+            effects.precedence().claim();
+        }
         var events = new ArrayList<NodeEvent>();
         for (var each : news) {
             switch (each) {
@@ -106,6 +109,9 @@ final class Loop implements AutoCloseable {
             }
         }
         handle(events);
+        if (thread.isIdle()) {
+            effects.precedence().release();
+        }
     }
 
     private void handle(List<NodeEvent> events) {

@@ -64,6 +64,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final Pauses pauses;
     private final EscapedServices escapes;
     private final Confinement confinement;
+    private final Precedence precedence = new Precedence(Precedence.LONGEST_WAIT);
     private final AtomicReference<AttributePublisher> bulletin = new AtomicReference<>(
             AttributePublisher.NONE);
 
@@ -90,12 +91,7 @@ public final class LocalExecutor implements AutoCloseable {
                         (attribute, value) -> bulletin.get().say(attribute, value)));
         escapes = new EscapedServices(processes, traces, settings.operations());
         confinement = new Confinement(settings.folders().run(), cgroups, processes, traces, escapes);
-        operations = new TimedOperations(InstantSource.system(),
-                (call, run) -> confinement.watch(call, () -> {
-                    var outcome = pauses.run(call, run, agents);
-                    escapes.ended(call, outcome);
-                    return outcome;
-                }));
+        operations = new TimedOperations(InstantSource.system(), (call, run) -> perform(call, run, agents));
         monitors = new RecurringMonitors(operations, jobs, timer,
                 call -> launcher.files().isUnit(call.agent())
                         ? units.mainProcess(call)
@@ -108,6 +104,15 @@ public final class LocalExecutor implements AutoCloseable {
                 TimeUnit.SECONDS);
         var _ = timer.scheduleWithFixedDelay(pauses::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
         output.sweepOn(timer);
+    }
+
+    private AgentOutcome perform(AgentCall call, AgentRun run, Operations agents) {
+        precedence.giveWay();
+        return confinement.watch(call, () -> {
+            var outcome = pauses.run(call, run, agents);
+            escapes.ended(call, outcome);
+            return outcome;
+        });
     }
 
     private static Pauses.Guarding guarding(ExecutorSettings settings) throws IOException {
@@ -150,6 +155,10 @@ public final class LocalExecutor implements AutoCloseable {
         pauses.follow(orders);
         confinement.follow(orders);
         traces.unkillables().follow(orders);
+    }
+
+    public Precedence precedence() {
+        return precedence;
     }
 
     public AgentRunner runner() {

@@ -23,7 +23,7 @@ final class ActionStarter {
     /** A probe of usual urgency waits while this many actions of the node are running or queued. */
     static final int MOST_BEGUN = 256;
     /** The rest is left to the next step, because no renewal reaches the guardian during one. */
-    static final int MOST_PER_STEP = 64;
+    static final int MOST_PER_STEP = 16;
 
     private ActionStarter() {}
 

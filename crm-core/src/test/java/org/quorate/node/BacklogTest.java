@@ -17,7 +17,7 @@ import org.quorate.state.Work;
 /** A node with many actions takes short steps, and few. */
 class BacklogTest {
 
-    private static final int MANY = ActionStarter.MOST_PER_STEP + 10;
+    private static final int MANY = Gathering.BACKLOG + ActionStarter.MOST_PER_STEP;
 
     private final OneNode node = OneNode.upgraded();
     private final NodeEvent renewal = new NodeEvent.LeaseHeld(node.local.mine(), Long.MAX_VALUE);
@@ -30,8 +30,15 @@ class BacklogTest {
         node.observeState();
     }
 
+    private void begin(int count, Function<String, Work> work) {
+        adopt(count, work);
+        for (int begun = ActionStarter.MOST_PER_STEP; begun < count; begun += ActionStarter.MOST_PER_STEP) {
+            node.pass(WakeUps.BETWEEN_STEPS);
+        }
+    }
+
     private void start(int count) {
-        adopt(count, name -> Story.start("n1", 1, name));
+        begin(count, name -> Story.start("n1", 1, name));
     }
 
     private NodeEvent result(int number, ExitCode exit) {
@@ -57,12 +64,12 @@ class BacklogTest {
 
     @Test
     void aStepLeavesFurtherStartsToTheNextOne() {
-        start(MANY);
+        adopt(ActionStarter.MOST_PER_STEP + 10, name -> Story.start("n1", 1, name));
         assertThat(node.all(NodeEffect.RunAction.class)).hasSize(ActionStarter.MOST_PER_STEP);
         assertThat(node.effects).contains(new NodeEffect.WakeAt(node.now + WakeUps.BETWEEN_STEPS.toNanos()));
 
         node.pass(WakeUps.BETWEEN_STEPS);
-        assertThat(node.all(NodeEffect.RunAction.class)).hasSize(MANY - ActionStarter.MOST_PER_STEP);
+        assertThat(node.all(NodeEffect.RunAction.class)).hasSize(10);
     }
 
     @Test
@@ -131,7 +138,7 @@ class BacklogTest {
 
     @Test
     void nothingIsOvertakenWhileResourcesStop() {
-        adopt(MANY, name -> Story.stop("n1", 1, name));
+        begin(MANY, name -> Story.stop("n1", 1, name));
 
         assertWaitsOnlyForTheNextRenewal(result(1, ExitCode.OK));
     }
