@@ -15,6 +15,8 @@ use Processes;
 # What is expected until more has been measured: a fixed part, and a part for each resource and each process that
 # must be searched. A small virtual machine needs half of these times, and up to 0.6 for a resource when it is busy.
 use constant { FIXED => 4, PER_RESOURCE => 0.7, PER_PROCESS => 0.2 };
+# Without any priority, those parts take this many times as long beside two busy programs for each core.
+use constant WITHOUT_PRIORITY => 8;
 # How long an enforcement that took longer is remembered.
 use constant MEMORY => 3_600_000;
 # The estimate is rounded up to a multiple of this, so that it is rarely written.
@@ -46,11 +48,16 @@ sub lead {
 
 sub expected {
     my ($resources) = @_;
-    return FIXED + PER_RESOURCE * $resources;
+    return FIXED + PER_RESOURCE * $resources * slowness();
 }
 
 sub expected_search {
-    return PER_PROCESS * Processes::count();
+    return PER_PROCESS * Processes::count() * slowness();
+}
+
+# The present load does not count, because the machine may get busy just before a deadline.
+sub slowness {
+    return ($says{priority} // '') eq 'none' ? WITHOUT_PRIORITY : 1;
 }
 
 sub excess {
