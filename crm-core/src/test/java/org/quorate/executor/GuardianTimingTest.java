@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.membership.Timings;
 
@@ -67,6 +69,16 @@ class GuardianTimingTest {
         assertThat(ofOne.takes()).isPositive();
         assertThat(ofOne.late()).isNull();
         assertThat(guardian.timing().orElseThrow().late()).isGreaterThanOrEqualTo(PAST.negated());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"real-time, 144", "nice, 144", "none, 1124"})
+    void expectsToBeSlowWithoutPriority(String priority, String millis) throws IOException {
+        var perl = new ProcessBuilder("perl", "-I" + ExecutorFixture.REPOSITORY + "/resource-agents/guardian",
+                "-MBudget", "-e", "Budget::begin(undef, priority => shift); print Budget::expected(200)",
+                priority).redirectErrorStream(true).start();
+
+        assertThat(perl.getInputStream()).hasContent(millis);
     }
 
     /** Its estimate for so many resources is above a second. */

@@ -29,6 +29,7 @@ class JudgesTest {
     private final List<Shot> shots = new ArrayList<>();
     private final List<DaemonRun> daemons = new ArrayList<>();
     private final List<Sign> signs = new ArrayList<>();
+    private String log = "";
     private StormShape shape = StormShape.THREE;
     private StormMachine machine = new StormMachine(0, 8, List.of());
     private Chore chore = new Chore(Chore.Kind.NOTHING, "", Duration.ZERO);
@@ -81,7 +82,7 @@ class JudgesTest {
     }
 
     private List<String> twoOwners() {
-        return new OneOwnerJudge(seen()).objections();
+        return new OneOwnerJudge(seen(), log).objections();
     }
 
     private List<String> harm() {
@@ -96,7 +97,7 @@ class JudgesTest {
 
         assertThat(twoOwners()).isEmpty();
         assertThat(harm()).isEmpty();
-        assertThat(new OneOwnerJudge(seen()).leastMargin()).hasValue(35_000);
+        assertThat(new OneOwnerJudge(seen(), "").leastMargin()).hasValue(35_000);
     }
 
     @Test
@@ -108,6 +109,24 @@ class JudgesTest {
         assertThat(twoOwners())
                 .containsExactly(
                         "address ran on n1 until 10.520 s, but another node may start it at 10.515 s");
+    }
+
+    @Test
+    void onlyANodeWithoutPriorityIsGrantedItsLastAllowance() {
+        strike(Blow.Kind.SILENCE, "n1", 10_000, 16_000);
+        runs("web", "n1", -500, 12_800);
+        log = """
+                node n1 needs 5s more to take its resources down
+                node n1 needs 700ms more to take its resources down
+                node n2 needs 9s more to take its resources down
+                """;
+        assertThat(twoOwners()).first().asString().endsWith("at 10.515 s");
+
+        machine = new StormMachine(0, 8, List.of(StormMachine.Trait.NO_REAL_TIME));
+        assertThat(twoOwners()).first().asString().endsWith("at 12.760 s");
+
+        log += "node n1 can take its resources down within the usual time again";
+        assertThat(twoOwners()).first().asString().endsWith("at 12.060 s");
     }
 
     @Test

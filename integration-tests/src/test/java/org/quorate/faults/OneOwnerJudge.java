@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.faults.RoundRecord.Heartbeat;
@@ -21,13 +22,30 @@ final class OneOwnerJudge {
     private static final long AFTER_RESTART = 5 * Micros.SECOND;
     /** For a restored node to hear its peer and to stop what it runs. */
     private static final long MEETING = 10 * Micros.SECOND;
+    private static final Pattern ALLOWANCE = Pattern.compile(
+            "node (?<node>\\S+) (?:needs (?<length>\\d+)(?<unit>m?s) more to|can) take its resources down");
 
     private final RoundRecord seen;
+    private final String logBefore;
     private final long detection;
 
-    OneOwnerJudge(RoundRecord seen) {
+    /** @param logBefore a daemon's log up to the first fault */
+    OneOwnerJudge(RoundRecord seen, String logBefore) {
         this.seen = seen;
+        this.logBefore = logBefore;
         detection = seen.round().machine().detection();
+    }
+
+    /** What the cluster has added to the node's takeover wait. With priority, no round should need that. */
+    private long allowance(String node) {
+        if (!seen.round().machine().has(StormMachine.Trait.NO_REAL_TIME)) {
+            return 0;
+        }
+        return ALLOWANCE.matcher(logBefore).results().filter(line -> line.group("node").equals(node))
+                .reduce((_, later) -> later).filter(line -> line.group("length") != null)
+                .map(line -> Long.parseLong(line.group("length"))
+                        * (line.group("unit").equals("s") ? Micros.SECOND : Micros.SECOND / 1000))
+                .orElse(0L);
     }
 
     List<String> objections() {
@@ -80,10 +98,11 @@ final class OneOwnerJudge {
                 .map(StormService::name).toList();
         var found = new ArrayList<LastSign>();
         for (var node : seen.round().shape().dataNodes()) {
+            long lookBack = detection + allowance(node);
             for (var open : openToTakeover(node)) {
                 var last = new TreeMap<String, Sign>();
                 seen.signs().stream()
-                        .filter(sign -> sign.node().equals(node) && sign.at() > open.from() - detection
+                        .filter(sign -> sign.node().equals(node) && sign.at() > open.from() - lookBack
                                 && sign.at() < open.until() && leased.contains(sign.resource()))
                         .forEach(
                                 sign -> last.merge(sign.resource(), sign, (a, b) -> a.at() > b.at() ? a : b));
@@ -100,7 +119,7 @@ final class OneOwnerJudge {
         if (seen.round().shape().isPair()) {
             return List.of();
         }
-        long wait = detection * 103 / 100;
+        long wait = detection * 103 / 100 + allowance(node);
         long lease = detection * 6 / 10;
         var open = new ArrayList<>(
                 gaps(beat -> beat.kind() == Heartbeat.RENEW && beat.sender().equals(node), wait));

@@ -19,6 +19,7 @@ final class RoundResult {
     private static final long TOGETHER = Micros.SECOND;
 
     private final RoundRecord seen;
+    private final OneOwnerJudge first;
     private final List<Line> told;
     private final List<String> twoOwners;
     private final List<String> harm;
@@ -27,12 +28,12 @@ final class RoundResult {
     private final long healing;
 
     /** @param healing the microseconds from the end of the faults until the third judge stopped looking */
-    RoundResult(RoundRecord seen, List<Line> told, List<String> unhealed, long healing) {
+    RoundResult(RoundRecord seen, String logBefore, List<Line> told, List<String> unhealed, long healing) {
         this.seen = seen;
         this.told = List.copyOf(told);
         this.unhealed = List.copyOf(unhealed);
         this.healing = healing;
-        var first = new OneOwnerJudge(seen);
+        first = new OneOwnerJudge(seen, logBefore);
         twoOwners = first.objections();
         margin = first.leastMargin();
         harm = new NoHarmJudge(seen).objections();
@@ -55,7 +56,7 @@ final class RoundResult {
     }
 
     List<Long> marginsWithAtLeast(int resources) {
-        return new OneOwnerJudge(seen).marginsWithAtLeast(resources);
+        return first.marginsWithAtLeast(resources);
     }
 
     RoundRecord seen() {

@@ -80,6 +80,7 @@ final class RoundRun {
                 unhealed = takeSnapshot(blow);
             }
         }
+        var logBefore = cluster.logOf("n2");
         long begun = Micros.now();
         long calm = begun;
         if (unhealed.isEmpty()) {
@@ -99,7 +100,7 @@ final class RoundRun {
                         .filter(run -> run.ended() > judgedFrom).toList(),
                 cluster.wire(),
                 Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
-        var result = new RoundResult(seen, lines, unhealed, storm.until() - calm);
+        var result = new RoundResult(seen, logBefore, lines, unhealed, storm.until() - calm);
         // A scripted round has checks of its own, which come later.
         if (!result.hasPassed() || round.seed() == StormRound.SCRIPTED) {
             cluster.keep(result.folder());

@@ -146,6 +146,12 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
         return type(node, limit, words);
     }
 
+    /** Empty for a node that is off. */
+    String logOf(String node) {
+        var said = type(lab.node(node), Duration.ofSeconds(10), List.of("cat", "/run/disk/quorated.log"));
+        return said.succeeded() ? said.text() : "";
+    }
+
     List<RoundRecord.Shot> shots() {
         return power.shots().stream().map(shot -> new RoundRecord.Shot(shot.node(), shot.begunNanos() / 1000))
                 .toList();
