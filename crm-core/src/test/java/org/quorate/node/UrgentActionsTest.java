@@ -46,7 +46,12 @@ class UrgentActionsTest {
     @Test
     void anotherBackgroundProbeBeginsWhenOneEnds() {
         adoptProbes();
-        assertThat(node.all(NodeEffect.RunAction.class)).hasSize(AT_ONCE);
+        int begun = 0;
+        for (int step = 0; step <= PROBES / ActionStarter.MOST_PER_STEP; step++) {
+            begun += node.all(NodeEffect.RunAction.class).size();
+            node.pass(WakeUps.BETWEEN_STEPS);
+        }
+        assertThat(begun).isEqualTo(AT_ONCE);
 
         node.ended(1, ExitCode.NOT_RUNNING);
 
