@@ -1,10 +1,10 @@
 package org.quorate.membership.assembly;
 
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
+import org.quorate.membership.KnownLinks;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
@@ -23,13 +23,8 @@ import org.quorate.membership.ratis.ReopeningLog;
  */
 final class Bridge implements LogListener, LogControl {
 
-    /** Connections are opened again at doubling intervals, from a change of leader or a peer's return on. */
-    private static final Duration WARM_SOONEST = Duration.ofSeconds(2);
-    private static final Duration WARM_LATEST = Duration.ofMinutes(2);
-
     private final Timings timings;
     private final BootClock clock;
-    private final long startedAt;
     private final AtomicReference<HeartbeatEvent.@Nullable LogApplied> applied = new AtomicReference<>();
     private final AtomicReference<HeartbeatEvent.@Nullable TokenAgreed> token = new AtomicReference<>();
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
@@ -38,15 +33,11 @@ final class Bridge implements LogListener, LogControl {
     private volatile @Nullable Heartbeats heartbeats;
     private volatile @Nullable Heartbeats memory;
     private volatile boolean closing;
-    private volatile Leadership warmed = new Leadership.NoLeader();
-    private volatile long changedAt;
-    private volatile long warmAt;
 
     Bridge(Timings timings, BootClock clock, Epochs epochs) {
         this.epochs = epochs;
         this.timings = timings;
         this.clock = clock;
-        startedAt = clock.nanos();
     }
 
     void connect(ReopeningLog startedLog, Heartbeats startedHeartbeats) {
@@ -163,6 +154,12 @@ final class Bridge implements LogListener, LogControl {
         return known != null && clock.nanos() < known.state().contactUntil(timings);
     }
 
+    @Override
+    public KnownLinks links() {
+        var known = memory;
+        return known == null ? KnownLinks.NONE : known.links();
+    }
+
     private Optional<RatisAgreedLog> open() {
         var known = log;
         return known == null || closing ? Optional.empty() : known.open();
@@ -170,23 +167,7 @@ final class Bridge implements LogListener, LogControl {
 
     @Override
     public Leadership leadership() {
-        var known = open();
-        if (known.isEmpty()) {
-            return new Leadership.NoLeader();
-        }
-        var now = known.get().leadership();
-        long time = clock.nanos();
-        // At a start, the handshakes would delay the first resources.
-        if (now instanceof Leadership.Follows && time - startedAt >= WARM_SOONEST.toNanos()
-                && (!now.equals(warmed) || time >= warmAt)) {
-            if (!now.equals(warmed)) {
-                warmed = now;
-                changedAt = time;
-            }
-            warmAt = time + Math.clamp(time - changedAt, WARM_SOONEST.toNanos(), WARM_LATEST.toNanos());
-            Thread.ofVirtual().start(known.get()::warm);
-        }
-        return now;
+        return open().map(RatisAgreedLog::leadership).orElseGet(Leadership.NoLeader::new);
     }
 
     @Override
@@ -217,7 +198,5 @@ final class Bridge implements LogListener, LogControl {
     @Override
     public void reconnect(NodeName node) {
         open().ifPresent(known -> known.reconnect(node));
-        changedAt = clock.nanos();
-        warmAt = changedAt + WARM_SOONEST.toNanos();
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.membership.assembly;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,6 +19,7 @@ import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
+import org.quorate.membership.Link;
 import org.quorate.membership.LocalReplica;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Membership;
@@ -25,6 +27,7 @@ import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
+import org.quorate.membership.Reach;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.Vitals;
@@ -278,6 +281,13 @@ public final class MembershipAssembly implements Membership {
     public MembershipView view() {
         return heartbeats.view()
                 .waitedAtLeast(log.open().map(RatisAgreedLog::longestWait).orElse(Duration.ZERO));
+    }
+
+    public Reach reach() {
+        var links = new ArrayList<Link>();
+        heartbeats.links().peers().forEach(peer -> links.addAll(heartbeats.links().to(peer)));
+        log.open().ifPresent(replica -> links.replaceAll(replica::tested));
+        return new Reach(links, heartbeats.applied());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.quorate.membership.grpc;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
@@ -19,13 +20,23 @@ public final class GrpcClient implements AutoCloseable {
     /** A handshake is costly, and one that was refused will mostly be refused again. */
     private static final Duration AFTER_REFUSAL = Duration.ofMillis(500);
 
+    private final Route route;
     private final HostPort address;
     private final Optional<SSLContext> tls;
     private @Nullable OutgoingCalls current;
     private boolean isClosed;
 
-    public GrpcClient(HostPort address, Optional<SSLContext> tls) {
-        this.address = address;
+    /**
+     * One way to a peer.
+     *
+     * @param from the IP address of this machine to connect from
+     * @param knownAs the peer's first host, by which TLS knows whom to expect
+     */
+    public record Route(String from, HostPort to, String knownAs) {}
+
+    public GrpcClient(Route route, Optional<SSLContext> tls) {
+        this.route = route;
+        this.address = route.to();
         this.tls = tls;
     }
 
@@ -35,9 +46,9 @@ public final class GrpcClient implements AutoCloseable {
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException("the client is closed")));
     }
 
-    /** Begins to connect, unless there is a connection. */
-    public void connect() {
-        var _ = connection();
+    /** Whether a connection has passed its handshake. Until then it has time limits of its own. */
+    public synchronized boolean isConnected() {
+        return current != null && current.isGreeted();
     }
 
     private synchronized Optional<OutgoingCalls> connection() {
@@ -56,8 +67,8 @@ public final class GrpcClient implements AutoCloseable {
         try {
             // What is unsent when the connection is dropped is of no more use.
             tcp.setSoLinger(true, 0);
-            tcp.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_LIMIT_MS);
-            connection.run(connection.secure(tls, Http2Connection.Side.CLIENT, address.host()),
+            connect(tcp);
+            connection.run(connection.secure(tls, Http2Connection.Side.CLIENT, route.knownAs()),
                     Http2Connection.Side.CLIENT, calls);
         } catch (IOException | RuntimeException e) {
             why = new IOException(address + ": " + e.getMessage(), e);
@@ -70,6 +81,16 @@ public final class GrpcClient implements AutoCloseable {
             }
             calls.close(why);
         }
+    }
+
+    /** The kernel would choose the interface's first address, which may be about to go away. */
+    private void connect(Socket tcp) throws IOException {
+        var own = InetAddress.getByName(route.from());
+        var peer = InetAddress.getByName(address.host());
+        if (own.getAddress().length == peer.getAddress().length) {
+            tcp.bind(new InetSocketAddress(own, 0));
+        }
+        tcp.connect(new InetSocketAddress(peer, address.port()), CONNECT_LIMIT_MS);
     }
 
     private synchronized void forget(OutgoingCalls ended) {

@@ -47,6 +47,10 @@ final class OutgoingCalls implements Http2Connection.StreamListener {
         return call.reply();
     }
 
+    boolean isGreeted() {
+        return connection.isGreeted();
+    }
+
     private int streamFor(GrpcMethod method) {
         for (int stream : List.copyOf(idle.keySet())) {
             if (idle.remove(stream, method)) {
@@ -113,7 +117,7 @@ final class OutgoingCalls implements Http2Connection.StreamListener {
     }
 
     private void fail(int stream, String why) {
-        end(stream).ifPresent(call -> call.reply().completeExceptionally(new IOException(why)));
+        end(stream).ifPresent(call -> call.reply().completeExceptionally(new CallRefused(why)));
     }
 
     private synchronized Optional<Call> end(int stream) {

@@ -1,7 +1,10 @@
 package org.quorate.membership.heartbeat;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -97,6 +100,16 @@ public final class AddressBook {
         return new HostPort(
                 find(own.host()).map(InetAddress::getHostAddress).orElse(isVersion6 ? "::" : "0.0.0.0"),
                 own.port());
+    }
+
+    /** Whether this machine has that IP address now. */
+    public static boolean isOwn(String host) {
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            socket.bind(new InetSocketAddress(host, 0));
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** The peers whose addresses are all literal or cached. */

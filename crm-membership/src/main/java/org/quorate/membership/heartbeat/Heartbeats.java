@@ -7,6 +7,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
@@ -18,6 +19,7 @@ import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.Reach;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 import org.quorate.membership.Vitals;
@@ -26,8 +28,8 @@ import org.quorate.membership.lease.HeartbeatEffect;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
-import org.quorate.membership.setup.Advice;
 import org.quorate.membership.priority.RealTime;
+import org.quorate.membership.setup.Advice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,6 +53,7 @@ public final class Heartbeats implements AutoCloseable {
     private final ReplicaProgress progress;
     private final SecureTransport transport;
     private final LinkSockets links;
+    private final LinkBook book;
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
     private final VitalsRecorder recorder;
@@ -79,6 +82,7 @@ public final class Heartbeats implements AutoCloseable {
         this.log = ports.log();
         this.listener = ports.listener();
         this.links = links;
+        this.book = new LinkBook(settings, clock, this::timings);
         this.hasName = PeerResolver.hasName(settings.own());
         this.resolver = new PeerResolver(links::wakeUp);
         this.progress = ports.progress();
@@ -102,7 +106,7 @@ public final class Heartbeats implements AutoCloseable {
             throws IOException, LogStartFailed {
         var heartbeats = new Heartbeats(settings, known, ports, LinkSockets.open(settings.listen()));
         var places = heartbeats.resolver.cached(settings.peers());
-        heartbeats.transport.setPeers(places);
+        heartbeats.takePeers(places);
         heartbeats.thread.start();
         if (PeerResolver.haveNames(settings.peers())) {
             heartbeats.setPeers(settings.peers());
@@ -113,6 +117,22 @@ public final class Heartbeats implements AutoCloseable {
     /** Changes the peers. May be called from any thread and does not block. */
     public void setPeers(SortedMap<NodeName, List<HostPort>> peers) {
         resolver.resolve(peers);
+    }
+
+    private void takePeers(SortedMap<NodeName, List<InetSocketAddress>> places) {
+        transport.setPeers(places);
+        book.setPeers(places);
+    }
+
+    public LinkBook links() {
+        return book;
+    }
+
+    /** See {@link Reach#applied}. Thread-safe. */
+    public Map<NodeName, Long> applied() {
+        var applied = progress.applied();
+        applied.put(settings.self(), state.appliedIndex());
+        return applied;
     }
 
     /** Queues an event, from any thread. If the queue is full, a notice reports the dropped event. */
@@ -221,7 +241,7 @@ public final class Heartbeats implements AutoCloseable {
             polledAt = now;
             pollLog();
         }
-        resolver.take().ifPresent(transport::setPeers);
+        resolver.take().ifPresent(this::takePeers);
         mailbox.drain().forEach(this::step);
         for (var event = pendingEvents.poll(); event != null; event = pendingEvents.poll()) {
             listener.accept(event);
@@ -287,6 +307,7 @@ public final class Heartbeats implements AutoCloseable {
         long now = clock.nanos();
         transport.open(link, source, datagram, now).ifPresent(verified -> {
             recorder.heard(verified.from(), verified.message(), now);
+            book.heard(verified.from(), verified.message(), link, now);
             if (absences.endedBy(verified.from(), timings().lease(), now)) {
                 Thread.ofVirtual().start(() -> log.reconnect(verified.from()));
             }

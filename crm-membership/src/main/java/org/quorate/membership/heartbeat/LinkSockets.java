@@ -42,7 +42,7 @@ final class LinkSockets implements AutoCloseable {
         var sockets = new ArrayList<UdpSocket>();
         try {
             for (var address : addresses) {
-                sockets.add(bind(address));
+                sockets.add(bind(address, addresses));
             }
             return new LinkSockets(sockets);
         } catch (IOException | LogStartFailed e) {
@@ -51,7 +51,8 @@ final class LinkSockets implements AutoCloseable {
         }
     }
 
-    private static UdpSocket bind(HostPort address) throws IOException, LogStartFailed {
+    /** A link may lack its address while another has one. A machine with none is the wrong machine. */
+    private static UdpSocket bind(HostPort address, List<HostPort> all) throws IOException, LogStartFailed {
         var local = new InetSocketAddress(address.host(), address.port());
         if (local.isUnresolved()) {
             throw new UnknownHostException("no address for host " + address.host());
@@ -59,6 +60,11 @@ final class LinkSockets implements AutoCloseable {
         try {
             return UdpSocket.bind(local, Wire.LONGEST + 1);
         } catch (BindException e) {
+            if (!AddressBook.isOwn(address.host())
+                    && all.stream().map(HostPort::host).anyMatch(AddressBook::isOwn)) {
+                LOG.warn("this machine lacks the address {}; its link is used when it comes", address.host());
+                return UdpSocket.bindAhead(local, Wire.LONGEST + 1);
+            }
             throw new LogStartFailed("the heartbeat port is taken", address.toString(),
                     "Another daemon runs here, or the address is not one of this machine (udp, "
                             + e.getMessage() + ")");

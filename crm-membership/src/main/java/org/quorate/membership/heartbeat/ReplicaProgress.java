@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -172,6 +173,13 @@ public final class ReplicaProgress {
     long of(NodeName node, int itsNumber) {
         var known = others.get(node);
         return known == null || known.number() != itsNumber ? -1 : known.applied();
+    }
+
+    /** A new map with the index that the newest replica of each other node has reported. */
+    Map<NodeName, Long> applied() {
+        var applied = new HashMap<NodeName, Long>();
+        others.forEach((node, replica) -> applied.put(node, replica.applied()));
+        return applied;
     }
 
     /** Whether the node's newest replica has reported that it applied this entry. */

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
-import org.quorate.membership.Lease;
 import org.quorate.membership.Leadership;
+import org.quorate.membership.Lease;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
@@ -83,6 +83,11 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
 
     public Leadership leadership() {
         return detector.leadership();
+    }
+
+    /** The index that this node reports to the voters. */
+    public long appliedIndex() {
+        return applied.index();
     }
 
     public boolean counts() {

@@ -22,6 +22,8 @@ public final class UdpSocket implements AutoCloseable {
     private static final short AF_INET = 2;
     private static final short AF_INET6 = 10;
     private static final int SOCK_DGRAM_NONBLOCK_CLOEXEC = 2 | 0x800 | 0x80000;
+    private static final int IPPROTO_IP = 0;
+    private static final int IP_FREEBIND = 15;
     private static final int IPPROTO_IPV6 = 41;
     private static final int IPV6_V6ONLY = 26;
 
@@ -81,10 +83,23 @@ public final class UdpSocket implements AutoCloseable {
         throw new IOException("cannot bind to " + local);
     }
 
+    /** Opens a socket at an address that this machine does not have yet. It works once the address comes. */
+    public static UdpSocket bindAhead(InetSocketAddress local, int longest) throws IOException {
+        var socket = new UdpSocket(local.getAddress() instanceof Inet6Address ? AF_INET6 : AF_INET, longest);
+        if (socket.setOption(IPPROTO_IP, IP_FREEBIND, 1) && socket.bind(local)) {
+            return socket;
+        }
+        socket.close();
+        throw new IOException("cannot bind to " + local);
+    }
+
+    private boolean setOption(int level, int option, int value) {
+        bytes.putInt(LENGTH, value);
+        return SET_OPTION.call(descriptor, level, option, memory.address() + LENGTH, Integer.BYTES) == 0;
+    }
+
     private boolean bind(InetSocketAddress local) {
-        long zero = memory.address() + LENGTH;
-        return (family == AF_INET
-                || SET_OPTION.call(descriptor, IPPROTO_IPV6, IPV6_V6ONLY, zero, Integer.BYTES) == 0)
+        return (family == AF_INET || setOption(IPPROTO_IPV6, IPV6_V6ONLY, 0))
                 && put(local) && BIND.call(descriptor, memory.address(), ADDRESS_BYTES) == 0;
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.membership.ratis;
 
 import java.util.Optional;
+import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
 
 /** The log's callbacks. They run on log threads and must not block. */
@@ -41,4 +42,7 @@ public interface LogListener {
 
     /** Whether this node may submit as leader: it has had contact with a majority of voters within L. */
     boolean hasContact();
+
+    /** The links on which the log may travel. */
+    KnownLinks links();
 }

@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -32,14 +34,16 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.IOUtils;
-import org.jspecify.annotations.Nullable;
 import org.quorate.membership.HostPort;
-import org.quorate.membership.grpc.GrpcClient;
-import org.quorate.membership.grpc.GrpcServer;
+import org.quorate.membership.Link;
+import org.quorate.membership.setup.VoterMarker;
 
-/** A replica's port, and its one connection to each other replica. Thread-safe. */
+/** A replica's ports, and its connections to the other replicas. Thread-safe. */
 final class PeerConnections implements RaftServerRpc {
 
+    static final Duration TICK = Duration.ofSeconds(1);
+    /** At a start, the handshakes would delay the first resources. */
+    private static final Duration FIRST_TICK = Duration.ofSeconds(2);
     /** The follower answers a snapshot's last chunk only when the whole of it is on its disk. */
     private static final Duration CHUNK_LIMIT = Duration.ofSeconds(20);
 
@@ -47,13 +51,15 @@ final class PeerConnections implements RaftServerRpc {
     private final PeerTransport.Endpoint endpoint;
     private final PeerRequests requests;
     private final Duration requestLimit;
-    private final Map<RaftPeerId, GrpcClient> clients = new ConcurrentHashMap<>();
-    private volatile @Nullable GrpcServer port;
+    private final Map<RaftPeerId, PeerRoutes> clients = new ConcurrentHashMap<>();
+    private final LogPorts ports;
+    private volatile boolean isClosed;
 
     PeerConnections(RaftServer server, PeerTransport.Endpoint endpoint) {
         this.server = server;
         this.endpoint = endpoint;
         requests = new PeerRequests(server);
+        ports = new LogPorts(endpoint, requests);
         requestLimit = Duration.ofMillis(
                 RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties())
                         .toLong(TimeUnit.MILLISECONDS));
@@ -65,8 +71,7 @@ final class PeerConnections implements RaftServerRpc {
 
     @Override
     public void start() throws IOException {
-        port = GrpcServer.listen(endpoint.listen(), endpoint.tls(),
-                shown -> requests.behind(endpoint.gates().apply(shown)));
+        ports.start();
     }
 
     @Override
@@ -84,18 +89,33 @@ final class PeerConnections implements RaftServerRpc {
     public void addRaftPeers(Collection<RaftPeer> peers) {
         for (var peer : peers) {
             clients.computeIfAbsent(peer.getId(),
-                    _ -> new GrpcClient(HostPort.parse(peer.getAddress()), endpoint.tls()));
+                    id -> new PeerRoutes(HostPort.parse(peer.getAddress()), endpoint,
+                            () -> endpoint.links().to(VoterMarker.nodeOf(id.toString()))));
         }
     }
 
-    /** Connects in advance. A first TLS connection takes longer than the rest of an election. */
-    void warm(RaftPeerId peer) {
-        client(peer).ifPresent(GrpcClient::connect);
+    /**
+     * Tests the connections to those peers until the replica closes. That also opens them in advance: a first
+     * TLS connection takes longer than the rest of an election.
+     */
+    void keepTesting(Supplier<Collection<RaftPeer>> peers) {
+        Thread.ofPlatform().name("log-links").daemon().start(() -> {
+            LockSupport.parkNanos(FIRST_TICK.toNanos());
+            while (!isClosed) {
+                ports.openMissing();
+                peers.get().forEach(peer -> client(peer.getId()).ifPresent(PeerRoutes::tick));
+                LockSupport.parkNanos(TICK.toNanos());
+            }
+        });
+    }
+
+    Link.Passage passage(RaftPeerId peer, int link) {
+        return client(peer).map(routes -> routes.passage(link)).orElse(Link.Passage.UNKNOWN);
     }
 
     /** After an outage TCP waits about as long again before it retransmits. A new connection does not. */
     void reconnect(RaftPeerId peer) {
-        client(peer).ifPresent(GrpcClient::disconnect);
+        client(peer).ifPresent(PeerRoutes::disconnect);
     }
 
     @Override
@@ -105,14 +125,14 @@ final class PeerConnections implements RaftServerRpc {
         }
     }
 
-    private Optional<GrpcClient> client(RaftPeerId peer) {
+    private Optional<PeerRoutes> client(RaftPeerId peer) {
         return peer.equals(server.getId()) ? Optional.empty() : Optional.ofNullable(clients.get(peer));
     }
 
     /** The caller must cancel a reply that does not come. */
     CompletableFuture<byte[]> send(RaftMethod method, RaftRpcRequestProto header, MessageLite request) {
         var peer = RaftPeerId.valueOf(header.getReplyId());
-        return client(peer).map(client -> client.call(method.grpc(), request.toByteArray()))
+        return client(peer).map(client -> client.call(method, request.toByteArray()))
                 .orElseGet(() -> CompletableFuture
                         .failedFuture(new IOException(peer + " has no known address")));
     }
@@ -166,11 +186,9 @@ final class PeerConnections implements RaftServerRpc {
 
     @Override
     public void close() throws IOException {
-        clients.values().forEach(GrpcClient::close);
-        var open = port;
-        if (open != null) {
-            open.close();
-        }
+        isClosed = true;
+        clients.values().forEach(PeerRoutes::close);
+        ports.close();
         requests.close();
     }
 }

@@ -33,10 +33,14 @@ final class PeerRequests {
     }
 
     GrpcServer.Responder behind(PeerTransport.Gate gate) {
-        return (path, request) -> reply(
-                RaftMethod.at(path).orElseThrow(() -> new IOException("a voter does not offer " + path)),
-                request, gate)
-                .thenApply(MessageLite::toByteArray);
+        return (path, request) -> {
+            if (path.equals(TestedConnection.TEST.path())) {
+                return CompletableFuture.completedFuture(new byte[0]);
+            }
+            var method = RaftMethod.at(path)
+                    .orElseThrow(() -> new IOException("a voter does not offer " + path));
+            return reply(method, request, gate).thenApply(MessageLite::toByteArray);
+        };
     }
 
     private CompletableFuture<? extends MessageLite> reply(RaftMethod method, byte[] request,

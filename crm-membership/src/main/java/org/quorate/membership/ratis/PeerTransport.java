@@ -15,6 +15,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.KnownLinks;
 
 /** Plugs our transport into Ratis, which creates this class by its name. */
 public final class PeerTransport implements RpcType {
@@ -26,7 +27,8 @@ public final class PeerTransport implements RpcType {
     }
 
     /** @param gates gets each caller's certificates; none without TLS */
-    record Endpoint(HostPort listen, Optional<SSLContext> tls, Function<List<X509Certificate>, Gate> gates) {
+    record Endpoint(HostPort listen, KnownLinks links, Optional<SSLContext> tls,
+            Function<List<X509Certificate>, Gate> gates) {
 
         Parameters asParameters() {
             var parameters = new Parameters();

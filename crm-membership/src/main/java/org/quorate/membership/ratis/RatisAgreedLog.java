@@ -19,6 +19,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
+import org.quorate.membership.Link;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
@@ -80,7 +81,7 @@ public final class RatisAgreedLog implements LogControl {
     static RatisAgreedLog start(LogSettings settings, StoredLog stored, SignedState state,
             LogListener listener, Opening opening) throws LogStartFailed {
         var marker = stored.marker();
-        StoredLog.checkPort(settings);
+        StoredLog.checkPort(settings, listener.links());
         var peerAddresses = new PeerAddresses(settings.peers());
         var tls = PeerTls.of(state.keys(), new PeerTls.Calls(peerAddresses, listener::notice));
         var limits = new PeerLimits(state);
@@ -107,7 +108,7 @@ public final class RatisAgreedLog implements LogControl {
             var machine = new RatisStateMachine(state, listener,
                     new RatisStateMachine.Life(clientId, token, mark, opening.from(), warrant,
                             opening.broken()));
-            var parameters = new PeerTransport.Endpoint(settings.listen(), tls,
+            var parameters = new PeerTransport.Endpoint(settings.listen(), listener.links(), tls,
                     shown -> filter.gate(shown, machine::isClosing)).asParameters();
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
@@ -124,6 +125,7 @@ public final class RatisAgreedLog implements LogControl {
                     new Started(machine, listener, token, rival));
             peerAddresses.knownBy(log.peers::known);
             isAlone.set(() -> warrant.isPresent() && log.replicas().equals(Set.of(settings.self())));
+            log.connections.keepTesting(log.peers::known);
             log.proposeFirstEntries();
             return log;
         } catch (IOException | RuntimeException e) {
@@ -210,9 +212,10 @@ public final class RatisAgreedLog implements LogControl {
         }
     }
 
-    /** Opens the connections to the leader and the other voters in advance. */
-    public void warm() {
-        peers.known().forEach(peer -> connections.warm(peer.getId()));
+    /** The link, with what is known of the log's passage on it. */
+    public Link tested(Link link) {
+        return peers.idOf(link.peer()).map(peer -> link.withLog(connections.passage(peer, link.number())))
+                .orElse(link);
     }
 
     @Override

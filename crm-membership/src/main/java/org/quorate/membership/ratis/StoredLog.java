@@ -7,7 +7,9 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.quorate.membership.KnownLinks;
 import org.quorate.membership.LogStartFailed;
+import org.quorate.membership.heartbeat.AddressBook;
 import org.quorate.membership.setup.Advice;
 import org.quorate.membership.setup.VoterMarker;
 
@@ -89,8 +91,12 @@ public record StoredLog(VoterMarker marker, long last) {
     }
 
     /** Checks that the port is free. Ratis reports a used port later and less clearly. */
-    static void checkPort(LogSettings settings) throws LogStartFailed {
+    static void checkPort(LogSettings settings, KnownLinks links) throws LogStartFailed {
         var own = settings.listen();
+        if (links.ownHosts().size() > 1 && !AddressBook.isOwn(own.host())) {
+            // Another link carries the log until the address comes.
+            return;
+        }
         try (var socket = new ServerSocket(own.port(), 1, InetAddress.getByName(own.host()))) {
             socket.setReuseAddress(true);
         } catch (BindException e) {

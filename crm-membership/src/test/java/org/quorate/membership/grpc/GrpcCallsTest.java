@@ -36,7 +36,7 @@ class GrpcCallsTest {
 
     private final HostPort address = FreePorts.next();
     private final List<CompletableFuture<byte[]>> held = new CopyOnWriteArrayList<>();
-    private final GrpcClient client = new GrpcClient(address, Optional.empty());
+    private final GrpcClient client = clientOf(address);
     private GrpcServer server;
 
     @BeforeEach
@@ -113,8 +113,7 @@ class GrpcCallsTest {
     @Test
     void aPeerThatDoesNotReadBlocksNoCallerAndFillsNoHeap() throws IOException {
         try (var deaf = new ServerSocket(0, 1, InetAddress.getByName(address.host()));
-                var caller = new GrpcClient(new HostPort(address.host(), deaf.getLocalPort()),
-                        Optional.empty())) {
+                var caller = clientOf(new HostPort(address.host(), deaf.getLocalPort()))) {
             var first = caller.call(ECHO, new byte[FrameWriter.MOST_QUEUED_BYTES]);
             var _ = caller.call(ECHO, WORD);
             assertFails(first, "bytes unread");
@@ -126,7 +125,7 @@ class GrpcCallsTest {
         var open = client.call(HOLD, WORD);
         assertEchoes(client);
         var strangers = new ArrayList<Socket>();
-        try (var newcomer = new GrpcClient(address, Optional.empty())) {
+        try (var newcomer = clientOf(address)) {
             for (int i = 0; i <= GrpcServer.MOST_STRANGERS; i++) {
                 strangers.add(connect());
             }
@@ -168,9 +167,27 @@ class GrpcCallsTest {
             reader.complete(Thread.currentThread());
             throw new IllegalArgumentException("an odd certificate");
         });
-        client.connect();
+        var _ = client.call(ECHO, WORD);
         await().atMost(LIMIT).until(() -> reader.isDone() && !reader.join().isAlive());
         assertThat(uncaught).isNotDone();
+    }
+
+    @Test
+    void aConnectionComesFromTheNodesOwnAddress() throws IOException {
+        try (var peer = new ServerSocket(0, 1, InetAddress.getByName(address.host()));
+                var caller = new GrpcClient(new GrpcClient.Route("127.0.0.9",
+                        new HostPort(address.host(), peer.getLocalPort()), "peer"), Optional.empty())) {
+            peer.setSoTimeout(15_000);
+            var _ = caller.call(ECHO, WORD);
+
+            try (var accepted = peer.accept()) {
+                assertThat(accepted.getInetAddress().getHostAddress()).isEqualTo("127.0.0.9");
+            }
+        }
+    }
+
+    private static GrpcClient clientOf(HostPort peer) {
+        return new GrpcClient(new GrpcClient.Route(peer.host(), peer, peer.host()), Optional.empty());
     }
 
     /** It gives up before the server would end a silent connection anyway. */

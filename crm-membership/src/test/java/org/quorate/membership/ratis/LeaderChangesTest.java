@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.setup.VoterMarker;
@@ -77,7 +78,7 @@ class LeaderChangesTest {
         }
         var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker(node).peerId()))
                 .setGroup(RaftPeers.atSetUp(settings, marker(node))).setProperties(properties)
-                .setParameters(new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
+                .setParameters(new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, Optional.empty(),
                         _ -> _ -> Optional.empty()).asParameters())
                 .setStateMachine(new BaseStateMachine()).setOption(RaftStorage.StartupOption.FORMAT).build();
         server.start();

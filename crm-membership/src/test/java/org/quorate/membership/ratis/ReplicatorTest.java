@@ -29,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.FreePorts;
+import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.membership.grpc.GrpcServer;
@@ -62,7 +63,7 @@ class ReplicatorTest {
                 new TreeMap<>(Map.of(LEADER, FreePorts.next(), new NodeName("follower"), address)), data,
                 Timings.DEFAULT);
         var marker = new VoterMarker(group.getUuid(), LEADER, 1, VoterMarker.Log.NEVER_STARTED);
-        var endpoint = new PeerTransport.Endpoint(settings.listen(), Optional.empty(),
+        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, Optional.empty(),
                 _ -> _ -> Optional.empty());
         server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                 .setGroup(RaftPeers.atSetUp(settings, marker)).setProperties(RaftOptions.of(settings, LIMIT))
