@@ -16,12 +16,17 @@ groups:
         expr: quorate_health == 2 and on (instance) ha_cluster_corosync_quorate == 1
         for: 30s
         labels: {severity: critical}
-        annotations: {summary: "A service does not run; see crm status."}
+        annotations: {summary: "A service may be down, or could not be recovered; see crm status."}
       - alert: QuorateNodeOffline
         expr: max by (job, node) (ha_cluster_pacemaker_nodes{job="quorate", status="online"} and on (instance) ha_cluster_corosync_quorate == 1) == 0
         for: 30s
         labels: {severity: warning}
         annotations: {summary: "Node {{ $labels.node }} is offline."}
+      - alert: QuorateLinkFailed
+        expr: ha_cluster_corosync_rings{job="quorate"} == 0 unless on (instance) ha_cluster_pacemaker_nodes{status="online"} == 0
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "Link {{ $labels.number }} of {{ $labels.node_id }} has failed; see crm cluster status."}
       - alert: QuorateResourceFailed
         expr: max by (job, node, resource) (ha_cluster_pacemaker_fail_count{job="quorate"}) > 0
         labels: {severity: warning}

@@ -19,7 +19,7 @@ blocked)
     summary="$resource is blocked: $description"
     [ "$code" != 0 ] || summary="$resource is $description"
     ;;
-fencing) summary=$description ;;
+fencing | lapse) summary=$description ;;
 resource)
     summary="${CRM_alert_task:-} of $resource on $node: $description"
     if [ "$code" = "${CRM_alert_target_rc:-0}" ] && [ "${CRM_alert_status:-0}" = 0 ]; then
@@ -32,7 +32,7 @@ resource)
     ;;
 esac
 case $CRM_alert_kind:$code in
-quorum:[!0]* | blocked:[!0]* | fencing:[!0]*) severity=critical ;;
+quorum:[!0]* | blocked:[!0]* | fencing:[!0]* | lapse:2) severity=critical ;;
 esac
 summary=$(printf '%s' "$summary" | tr '\000-\037\177' ' ')
 

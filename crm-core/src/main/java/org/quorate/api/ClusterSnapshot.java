@@ -28,22 +28,27 @@ import org.quorate.state.Serving;
 import org.quorate.state.TermsChanges;
 import org.quorate.status.Places;
 import org.quorate.status.ResourceLine;
+import org.quorate.status.Touch;
 import org.quorate.transition.Readiness;
 
 /** The state, the local view and the decision, read together for one API call. */
 record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
-        Optional<NoQuorumView> alone, Instant at) {
+        Optional<NoQuorumView> alone, Touch touch, Instant at) {
 
     /** Reads the view first: its revision must not be newer than the state shown with it. */
     static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
         var alone = view.quorum().isQuorate() ? Optional.<NoQuorumView>empty() : Optional.of(control.alone());
         var state = alone.map(NoQuorumView::state).orElseGet(control::state);
-        return new ClusterSnapshot(view, state, control.decision(state), alone, control.at());
+        return new ClusterSnapshot(view, state, control.decision(state), alone, control.inTouch(),
+                control.at());
     }
 
     /** Whether the information about a node may be out of date. */
     boolean isLastKnown(NodeName node) {
+        if (touch.silences(node.value())) {
+            return true;
+        }
         return alone.isPresent()
                 && (!node.equals(view.node()) || alone.get().itself() == NoQuorumView.Itself.AS_LAST_KNOWN);
     }

@@ -7,6 +7,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
+import org.quorate.status.Touch;
 
 /** The source of status and explanations: the cluster now, or at an earlier time. Thread-safe. */
 public interface ClusterView {
@@ -34,6 +35,11 @@ public interface ClusterView {
     default NoQuorumView alone() {
         var state = state();
         return new NoQuorumView(NoQuorumView.newest(state), state, NoQuorumView.Itself.KNOWN);
+    }
+
+    /** What this node's heartbeats and connections show. */
+    default Touch inTouch() {
+        return Touch.NONE;
     }
 
     /** The security problems in this node's settings and files, one sentence each. */

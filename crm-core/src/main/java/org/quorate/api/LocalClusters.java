@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.TreeSet;
 import org.quorate.decision.fencing.Unclean;
-import org.quorate.membership.Leadership;
+import org.quorate.membership.NodeName;
 import org.quorate.pacemaker.LocalCluster;
 import org.quorate.pacemaker.Surroundings;
 import org.quorate.state.ClusterState;
@@ -19,12 +19,7 @@ final class LocalClusters {
 
     static LocalCluster of(ClusterView source, ClusterState state, Instant now) {
         var view = source.view();
-        var dc = switch (view.leadership()) {
-            case Leadership.Leads _ -> view.node().value();
-            case Leadership.Follows(var leader, _) -> leader.value();
-            case Leadership.NoLeader _,Leadership.Elected _ -> "";
-        };
-        return new LocalCluster(state, view.node(), dc,
+        return new LocalCluster(state, view.node(), view.dc().map(NodeName::value).orElse(""),
                 view.quorum().isQuorate() ? LocalCluster.Quorum.HELD : LocalCluster.Quorum.LOST,
                 Unclean.nodes(state, now), now);
     }
@@ -47,7 +42,7 @@ final class LocalClusters {
         var voters = state.voters().or(control.votersAtSetUp(), now).listed().values().stream()
                 .map(Voters.Listed::voter).toList();
         return new Surroundings(state.configuration().property("cluster-name").orElse(view.cluster()), voters,
-                heard,
+                heard, control.inTouch().links(),
                 call.caller().user(), ZoneId.systemDefault(), control.agents(), new AgentXml());
     }
 }

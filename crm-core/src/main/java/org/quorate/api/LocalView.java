@@ -3,6 +3,7 @@ package org.quorate.api;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.Incarnation;
@@ -20,6 +21,14 @@ import org.quorate.membership.NodeName;
  */
 public record LocalView(String cluster, NodeName node, String version, long revision, Quorum quorum,
         Leadership leadership, MembershipView heard, Path logFile) {
+
+    public Optional<NodeName> dc() {
+        return switch (leadership) {
+            case Leadership.Leads _ -> Optional.of(node);
+            case Leadership.Follows(var leader, _) -> Optional.of(leader);
+            case Leadership.NoLeader _,Leadership.Elected _ -> Optional.empty();
+        };
+    }
 
     /**
      * This node's view of the quorum.

@@ -19,7 +19,8 @@ final class MachinesCall {
 
     static Reply answer(ClusterControl control) {
         var state = control.state();
-        boolean canAskOthers = control.view().quorum().isQuorate() && !control.isRestricted()
+        boolean isInTouch = control.inTouch().mayAskOthers();
+        boolean canAskOthers = isInTouch && control.view().quorum().isQuorate() && !control.isRestricted()
                 && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES;
         var asked = new TreeMap<NodeName, CompletionStage<Optional<List<Objection>>>>();
         state.nodes().forEach((name, status) -> {
@@ -32,6 +33,9 @@ final class MachinesCall {
         if (control.isRestricted()) {
             problems.add(new Problem("node " + control.view().node(),
                     "is a restricted arbiter, and cannot check the other machines; ask a data node"));
+        } else if (!isInTouch) {
+            problems.add(new Problem("node " + control.view().node(),
+                    "is out of touch with other nodes, and has not checked their machines or agents"));
         }
         asked.forEach((name, answer) -> answer.toCompletableFuture().join()
                 .map(found -> found.stream().map(Objection::why).toList())

@@ -29,7 +29,8 @@ final class PairNotes {
                 .ifPresent(
                         served -> notes.add("this node serves " + names(served)
                                 + " without a majority; the other node may serve that too"));
-        if (snapshot.alone().isPresent() && snapshot.view().heard().contactAge().compareTo(LASTING) >= 0) {
+        if (snapshot.alone().isPresent() && !state.nodes().isEmpty()
+                && snapshot.view().heard().contactAge().compareTo(LASTING) >= 0) {
             notes.add(
                     "'crm cluster force-quorum' goes on without the other voters, if they are off");
         }

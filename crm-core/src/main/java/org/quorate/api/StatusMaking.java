@@ -8,7 +8,6 @@ import org.quorate.access.Acls;
 import org.quorate.codec.StatusJson;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.history.ActionWords;
-import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.OptionCatalog;
 import org.quorate.model.QuorumLoss;
@@ -20,14 +19,13 @@ import org.quorate.state.Pairs;
 import org.quorate.state.Work;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.Look;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 import org.quorate.status.TransitionStatus;
 
 /** Makes the status from the agreed state, this node's view and the decision. */
 public final class StatusMaking {
-
-    private static final long LOG_WAIT_SHOWN_S = 2;
 
     private final ClusterSnapshot snapshot;
     private final ClusterView control;
@@ -58,7 +56,7 @@ public final class StatusMaking {
         return new ClusterStatus(source, quorum(), transition(), remarks,
                 snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
                         .toList(),
-                resources.all(), state.fencings());
+                resources.all(), state.fencings(), snapshot.touch());
     }
 
     private String clusterName() {
@@ -68,12 +66,7 @@ public final class StatusMaking {
     private QuorumStatus quorum() {
         var view = snapshot.view();
         var voters = snapshot.state().voters();
-        Optional<NodeName> dc = switch (view.leadership()) {
-            case Leadership.Leads _ -> Optional.of(view.node());
-            case Leadership.Follows(var leader, _) -> Optional.of(leader);
-            case Leadership.NoLeader _,Leadership.Elected _ -> Optional.empty();
-        };
-        return new QuorumStatus(view.quorum().isQuorate(), dc.map(NodeName::value),
+        return new QuorumStatus(view.quorum().isQuorate(), view.dc().map(NodeName::value),
                 snapshot.alone().map(NoQuorumView::since), view.quorum().leaseRemaining(),
                 view.quorum().voters().stream().map(this::vote).toList(), Pairs.isPair(snapshot.state()),
                 !voters.haveSettled(), List.copyOf(voters.awaited()));
@@ -92,8 +85,8 @@ public final class StatusMaking {
         long done = transition.actions().stream().filter(action -> progress.hasSucceeded(action.id()))
                 .count();
         long ended = transition.actions().stream().filter(progress::hasEnded).count();
-        return new TransitionStatus(snapshot.isSettled() && logTrouble().isEmpty(), transition.id(),
-                transition.basedOn(),
+        boolean isSettled = snapshot.isSettled() && logTrouble().isEmpty() && !snapshot.touch().isCritical();
+        return new TransitionStatus(isSettled, transition.id(), transition.basedOn(),
                 transition.actions().size(), done, ended - done, snapshot.decision().actionsToCome(),
                 snapshot.open().stream().map(this::pending).toList());
     }
@@ -124,7 +117,7 @@ public final class StatusMaking {
             return NodeLine.Sight.SELF;
         }
         if (snapshot.alone().isEmpty()) {
-            return NodeLine.Sight.AGREED;
+            return snapshot.touch().silences(name.value()) ? NodeLine.Sight.SILENT : NodeLine.Sight.AGREED;
         }
         var heard = snapshot.view().heard().heard().get(name);
         return heard == null
@@ -152,9 +145,9 @@ public final class StatusMaking {
                     + "for 2 minutes, and recovers by itself once that is mended");
         }
         long waitedS = heard.logWaited().toSeconds();
-        return snapshot.view().quorum().isQuorate() && waitedS >= LOG_WAIT_SHOWN_S
+        return snapshot.view().quorum().isQuorate() && waitedS >= Look.LOG_WAIT.toSeconds()
                 ? Optional.of("results or changes have waited " + waitedS + " s for the log, so this status "
-                        + "may be out of date; check the disks of the voters")
+                        + "may be out of date")
                 : Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package org.quorate.codec;
 import static org.quorate.codec.Json.list;
 import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -39,6 +40,7 @@ public final class StatusJson {
                 .putUnlessEmpty("maintenance", Json.of(remarks.isInMaintenance()))
                 .put("graces", remarks.hasGraces()).putUnlessEmpty("unsafe", texts(remarks.unsafe()))
                 .putUnlessEmpty("notes", texts(remarks.notes()))
+                .putAll(TouchJson.json(status.touch()))
                 .put("nodes", list(status.nodes(), StatusJson::json))
                 .put("resources", list(status.resources(), ResourceLineJson::json))
                 .putUnlessEmpty("fencing", list(status.fencings(), StatusJson::json)).done();
@@ -53,7 +55,8 @@ public final class StatusJson {
                 in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text));
         return new ClusterStatus(source, quorum(part(in, "quorum"), in.maybe("dc").map(JsonAt::text)),
                 transition(in, part(in, "transition")), remarks, in.list("nodes", StatusJson::node),
-                in.list("resources", ResourceLineJson::resource), in.list("fencing", StatusJson::fencing));
+                in.list("resources", ResourceLineJson::resource), in.list("fencing", StatusJson::fencing),
+                TouchJson.touch(in));
     }
 
     private static JsonAt part(JsonAt in, String name) {

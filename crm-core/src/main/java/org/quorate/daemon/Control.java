@@ -48,6 +48,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 import org.quorate.status.GuardianTiming;
+import org.quorate.status.Touch;
 
 /** Implements {@link ClusterControl} for this daemon. */
 final class Control implements ClusterControl {
@@ -67,6 +68,7 @@ final class Control implements ClusterControl {
     private final Revisions revisions = new Revisions();
     private final EnrolmentDesk invitations;
     private final KeyKeeper keys;
+    private final TouchKeeper touchKeeper;
     private final DecisionCache decisions = new DecisionCache(System::nanoTime);
     private final Alone alone;
     private final AtomicReference<QuorumLossRecord> quorumLoss = new AtomicReference<>(QuorumLossRecord.NONE);
@@ -98,6 +100,7 @@ final class Control implements ClusterControl {
         punctuality = parts.punctuality();
         alone = parts.alone();
         keys = new KeyKeeper(this, parts.membership(), parts.agents().vault());
+        touchKeeper = new TouchKeeper(this, membership::reach);
         invitations = new EnrolmentDesk(settings, this,
                 new KeptJoinKeys(keys, parts.membership().exchange()));
         parts.membership().exchange().hostWith(invitations::host);
@@ -133,6 +136,15 @@ final class Control implements ClusterControl {
         var mine = state().incarnation(settings.node());
         quorumLoss.updateAndGet(before -> before.letGo(mine, resource, how));
         touch();
+    }
+
+    TouchKeeper touchKeeper() {
+        return touchKeeper;
+    }
+
+    @Override
+    public Touch inTouch() {
+        return touchKeeper.now();
     }
 
     @Override

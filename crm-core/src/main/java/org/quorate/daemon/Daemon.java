@@ -184,6 +184,7 @@ final class Daemon implements AutoCloseable {
         dc.start();
         pair.start();
         control.keys().start();
+        control.touchKeeper().start();
         alerts.watch(control, Crash::end);
     }
 
@@ -299,6 +300,7 @@ final class Daemon implements AutoCloseable {
     public void close() throws IOException {
         ports.close();
         alerts.close();
+        control.touchKeeper().close();
         api.close();
         control.invitations().close();
         control.keys().close();

@@ -101,9 +101,11 @@ public record StatusSections(ClusterStatus status, Paint paint) {
     public static List<String> troubles(ClusterStatus status) {
         var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
         Assessment.logTrouble(status).ifPresent(found::add);
+        status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));
         Assessment.offline(status).forEach(node -> found.add("node " + node + " is offline"));
         status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
                 .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
+        Assessment.unpromoted(status).forEach(id -> found.add(id + " has no promoted instance"));
         return found;
     }
 }

@@ -10,6 +10,7 @@ import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.Outlook;
+import org.quorate.status.ResourceLine;
 import org.quorate.status.TransitionStatus;
 
 /** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
@@ -74,11 +75,10 @@ public final class StatusView {
             return;
         }
         var dc = status.quorum().dc();
-        var members = status.nodes().stream().filter(NodeLine::isMember).count();
         var all = status.nodes().size();
         var head = paint.as(Tone.STRONG, status.source().cluster()) + "  "
                 + paint.as(Tone.GOOD, "quorate") + page.dot()
-                + members + " of " + all + " nodes" + page.dot()
+                + status.votes() + " of " + all + " nodes" + page.dot()
                 + dc.map(node -> "DC " + node).orElse(paint.as(Tone.WARNING, "no DC")) + page.dot()
                 + activity(status.transition());
         headline(head, status);
@@ -87,16 +87,33 @@ public final class StatusView {
     /** Without quorum, only the last agreed state of the other nodes is known. */
     private void headWithoutQuorum(ClusterStatus status) {
         var nodes = status.nodes();
+        if (nodes.isEmpty()) {
+            headWithoutState(status);
+            return;
+        }
         var silent = nodes.stream().filter(node -> node.sight() == NodeLine.Sight.SILENT).count();
         headline(paint.as(Tone.STRONG, status.source().cluster()) + "  "
                 + paint.as(Tone.BAD, "NO QUORUM") + page.dot() + (nodes.size() - silent) + " of "
                 + nodes.size()
                 + " nodes heard", status);
+        var served = status.primitives().stream().filter(resource -> resource.running().stream()
+                .anyMatch(place -> !place.isLastKnown() && place.health() == ResourceLine.Health.SOUND))
+                .map(ResourceLine::id).toList();
+        if (status.quorum().isPair() && !served.isEmpty()) {
+            page.add(page.cut("This node runs " + String.join(", ", served) + ".", page.width()));
+        }
         var since = status.quorum().lastKnown()
                 .map(at -> ", " + page.ago(at) + " ago").orElse("");
         page.wrapped(page.mark('!') + " ",
                 "Nothing can be decided or changed. Other nodes are shown as last known" + since + ".",
                 Tone.BAD);
+    }
+
+    private void headWithoutState(ClusterStatus status) {
+        headline(paint.as(Tone.STRONG, status.source().cluster()) + "  " + paint.as(Tone.BAD, "NO QUORUM")
+                + page.dot() + "not joined yet", status);
+        page.wrapped(page.mark('!') + " ", "This node has not received the cluster's state, so it cannot say "
+                + "what runs. For whom it hears, see: crm cluster status", Tone.BAD);
     }
 
     private void headline(String head, ClusterStatus status) {
@@ -192,6 +209,9 @@ public final class StatusView {
             page.wrapped("  ", "Fencing of " + last.target() + " " + EnumWords.word(last.ending()) + " ("
                     + last.how() + ", " + page.ago(last.at()) + " ago)", Tone.QUIET);
         }
+        status.touch().lapses().forEach(lapse -> page.wrapped("  " + page.mark('!') + " ",
+                "for " + page.ago(lapse.since()) + ": " + lapse.withAdvice(),
+                lapse.isCritical() ? Tone.BAD : Tone.WARNING));
         status.remarks().notes()
                 .forEach(note -> page.wrapped("  " + page.mark('!') + " ", note, Tone.WARNING));
     }

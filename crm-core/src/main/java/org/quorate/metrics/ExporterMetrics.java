@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.EnumWords;
@@ -20,7 +21,6 @@ import org.quorate.model.Secrets;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Failures;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Owners;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
@@ -53,12 +53,24 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
         status.nodes().stream().filter(NodeLine::isUp)
                 .forEach(node -> out.sample(1, "node_id", node.name(), "node", node.name(),
                         "local", Boolean.toString(node.sight() == NodeLine.Sight.SELF)));
-        out.gauge(COROSYNC + "ring_errors", "How many voters this node does not hear")
-                .sample(quorum.voters().stream()
-                        .filter(vote -> !vote.isSelf() && vote.heardAgo().filter(
-                                ago -> ago.compareTo(Owners.timings(configuration).failureDetection()) <= 0)
-                                .isEmpty())
-                        .count());
+        rings();
+    }
+
+    /** A ring is a link. It is faulty if it fails to any voter. */
+    private void rings() {
+        var own = new TreeMap<Integer, String>();
+        var faulty = new TreeSet<Integer>();
+        for (var link : status.touch().links()) {
+            own.put(link.number(), link.from().host());
+            if (link.hasFailed()) {
+                faulty.add(link.number());
+            }
+        }
+        out.gauge(COROSYNC + "ring_errors", "How many links fail to some voter").sample(faulty.size());
+        out.gauge(COROSYNC + "rings", "Whether each link works to every voter");
+        own.forEach((number, address) -> out.sample(bit(!faulty.contains(number)), "ring_id",
+                status.source().cluster(), "node_id", status.source().node(), "number", number.toString(),
+                "address", address));
     }
 
     private void nodes() {

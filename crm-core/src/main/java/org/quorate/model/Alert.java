@@ -48,11 +48,15 @@ public record Alert(String id, String path, String recipient, Map<String, String
 
     /**
      * Whether the alert selects the event, which is given as the variables for an alert agent. By default,
-     * all events but attribute changes are selected. Quorum counts among the nodes' events.
+     * all events but attribute changes are selected. Quorum and lapses count among the nodes' events.
      */
     public boolean wants(Map<String, String> event) {
         var own = event.getOrDefault("kind", "");
-        var kind = own.equals("quorum") ? "node" : own.equals("blocked") ? "resource" : own;
+        var kind = switch (own) {
+            case "quorum", "lapse" -> "node";
+            case "blocked" -> "resource";
+            default -> own;
+        };
         return select.isEmpty()
                 ? !kind.equals("attribute")
                 : select.stream().filter(one -> one.name().startsWith("select_" + kind))

@@ -46,7 +46,6 @@ final class CorosyncTools {
                 MonitorText.text(lines), "");
     }
 
-    /** A peer counts as connected on every link while it is heard on any. */
     static ToolStep links(Given given, Files files) {
         if (!given.has("status")) {
             throw new Refused(CrmExit.USAGE, "only -s is supported");
@@ -60,10 +59,11 @@ final class CorosyncTools {
         for (int link = 0; link < own.size(); link++) {
             lines.addAll(List.of("LINK "
                     + "ID " + link + " udp", "\taddr\t= " + host(own.get(link)), "\tstatus:"));
-            voters.stream().map(Voter::name).forEach(node -> lines.add("\t\tnodeid: %10d:\t%s".formatted(
-                    cluster.id(node), node.equals(cluster.self())
-                            ? "localhost"
-                            : files.around().heard().contains(node) ? "connected" : "disconnected")));
+            for (var voter : voters) {
+                var word = files.around().isConnected(voter.name(), link) ? "connected" : "disconnected";
+                lines.add("\t\tnodeid: %10d:\t%s".formatted(cluster.id(voter.name()),
+                        voter.name().equals(cluster.self()) ? "localhost" : word));
+            }
         }
         return ToolStep.Says.lines(lines);
     }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.state.NodeStatus;
 
 /**
@@ -68,7 +69,9 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
         if (!status.quorum().isQuorate() && status.node(status.source().node())
                 .filter(self -> self.is(NodeStatus.Presence.LEAVING)).isEmpty()) {
             troubles.put(QUORUM,
-                    "quorum is lost; not heard: " + String.join(" ", Assessment.offline(status)));
+                    "quorum is lost; not heard: " + Assessment.offline(status).stream()
+                            .filter(node -> !node.equals(status.source().node()))
+                            .collect(Collectors.joining(" ")));
         }
         for (var resource : tellsOfResources(status) ? status.primitives() : List.<ResourceLine>of()) {
             resource.troubles().blocked().stream().findFirst()

@@ -26,7 +26,7 @@ public record Assessment(Level level, List<String> problems) {
         OK,
         /** The services run, but something is missing or held back. */
         DEGRADED,
-        /** There is no quorum, or a service does not run. */
+        /** A service may be down, or none could be recovered. */
         CRITICAL;
 
         /** The exit code of a check for Nagios. */
@@ -46,7 +46,10 @@ public record Assessment(Level level, List<String> problems) {
             critical.add("no quorum");
         }
         logTrouble(status).ifPresent(degraded::add);
-        offline(status).forEach(node -> degraded.add("node " + node + " is offline"));
+        status.touch().lapses()
+                .forEach(lapse -> (lapse.isCritical() ? critical : degraded).add(lapse.text()));
+        offline(status).stream().filter(node -> !status.touch().silences(node))
+                .forEach(node -> degraded.add("node " + node + " is offline"));
         for (var node : status.nodes()) {
             if (node.isUp() && (node.isStandby() || node.isInMaintenance())) {
                 degraded.add(
@@ -106,7 +109,8 @@ public record Assessment(Level level, List<String> problems) {
         }
     }
 
-    private static List<String> unpromoted(ClusterStatus status) {
+    /** The promotable clones that run and serve nobody. */
+    public static List<String> unpromoted(ClusterStatus status) {
         var waiting = new TreeSet<String>();
         var served = new HashSet<String>();
         var containers = new HashMap<String, String>();

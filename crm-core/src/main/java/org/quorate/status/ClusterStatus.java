@@ -13,7 +13,7 @@ import org.quorate.state.Fencing;
  * @param fencings the last attempts, oldest first
  */
 public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus transition, Remarks remarks,
-        List<NodeLine> nodes, List<ResourceLine> resources, List<Fencing> fencings) {
+        List<NodeLine> nodes, List<ResourceLine> resources, List<Fencing> fencings, Touch touch) {
 
     /**
      * Who tells, and as of when.

@@ -21,7 +21,7 @@ public record NodeLine(String name, NodeStatus.Kind kind, Optional<Life> life, b
     public record Life(NodeStatus.Presence presence, Optional<Instant> since, long incarnation,
             Optional<NodeStatus.Isolation> isolation, String version) {}
 
-    /** How the telling node knows of this one. The last two occur only without quorum. */
+    /** How the telling node knows of this one. It says HEARD only without quorum. */
     public enum Sight {
         SELF, AGREED, HEARD, SILENT
     }

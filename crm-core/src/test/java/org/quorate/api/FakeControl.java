@@ -46,6 +46,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 import org.quorate.state.Warrant;
+import org.quorate.status.Touch;
 
 /** An in-process daemon that applies commands with the real code, without a log. */
 public final class FakeControl implements ClusterControl {
@@ -160,6 +161,12 @@ public final class FakeControl implements ClusterControl {
                 Path.of("/var/log/quorate/quorated.log"));
     }
 
+    @Override
+    public Touch inTouch() {
+        return inTouch;
+    }
+
+    Touch inTouch = Touch.NONE;
     Duration logWaited = Duration.ZERO;
     Optional<String> logFault = Optional.empty();
 

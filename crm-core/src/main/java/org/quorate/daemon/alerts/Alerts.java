@@ -13,6 +13,7 @@ import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.status.Alarms;
+import org.quorate.status.LapseAlarm;
 
 /** Sends the alerts of one daemon: for log entries, and for what it sees in the status. Thread-safe. */
 public final class Alerts implements AutoCloseable {
@@ -66,13 +67,17 @@ public final class Alerts implements AutoCloseable {
     public void watch(ClusterControl control, Thread.UncaughtExceptionHandler crash) {
         Thread.ofVirtual().name("alarms").uncaughtExceptionHandler(crash).start(() -> {
             var alarms = Alarms.NONE;
+            var lapses = LapseAlarm.NONE;
             while (!closing) {
                 long revision = control.view().revision();
                 if (Alert.of(control.state().configuration()).isEmpty()) {
                     alarms = Alarms.NONE;
+                    lapses = LapseAlarm.NONE;
                 } else {
-                    var step = alarms.step(StatusMaking.of(control, Instant.now()),
-                            Instant.EPOCH.plusNanos(System.nanoTime()));
+                    var status = StatusMaking.of(control, Instant.now());
+                    lapses.event(status).ifPresent(event -> tell(control.state(), event));
+                    lapses = lapses.after(status);
+                    var step = alarms.step(status, Instant.EPOCH.plusNanos(System.nanoTime()));
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));
                 }

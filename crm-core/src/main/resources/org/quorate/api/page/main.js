@@ -34,7 +34,7 @@ function verdict() {
     return;
   }
   const level = !status.quorum.quorate ? 'critical' : outlook ? outlook.level : 'ok';
-  const title = !status.quorum.quorate ? 'No quorum' : { ok: 'Healthy', degraded: 'Degraded' }[level] || 'Service down';
+  const title = !status.quorum.quorate ? 'No quorum' : { ok: 'Healthy', degraded: 'Degraded' }[level] || 'Critical';
   const last = outlook && outlook.lastFailover;
   document.title = `${title} · ${status.cluster}`;
   byId('verdict').className = { ok: 'good', degraded: 'warn' }[level] || 'bad';

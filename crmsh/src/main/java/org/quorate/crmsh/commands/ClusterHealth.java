@@ -45,7 +45,8 @@ final class ClusterHealth {
         var proofs = fenceProofs(status);
         var warnings = risks(status);
         var verified = session.api().ask("/v1/verify",
-                Json.object().put("everywhere", status.quorum().isQuorate()));
+                Json.object().put("everywhere",
+                        status.quorum().isQuorate() && status.touch().mayAskOthers()));
         verified.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
                 .forEach(each -> problems.add(each.toString()));
         verified.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())

@@ -13,6 +13,7 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Durations;
+import org.quorate.model.EnumWords;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 
@@ -237,6 +238,10 @@ final class ClusterLevel implements Level {
         quorum.voters().forEach(voter -> session.say("  " + voterLine(voter) + status.node(voter.node())
                 .flatMap(NodeLine::life).map(NodeLine.Life::version).filter(version -> !version.isEmpty())
                 .map(version -> ", version " + version).orElse("")));
+        status.touch().links()
+                .forEach(link -> session.say("link " + link.number() + " to " + link.peer() + " ("
+                        + link.to().host() + "): heartbeat " + EnumWords.word(link.heartbeats()) + ", log "
+                        + EnumWords.word(link.log())));
         VoterCommands.underWay(quorum).forEach(session::say);
         session.say("socket: " + session.place().socket());
         session.say("log: " + (source.logFile().isEmpty() ? session.place().log() : source.logFile()));
