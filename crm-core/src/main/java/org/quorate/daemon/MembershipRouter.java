@@ -2,10 +2,10 @@ package org.quorate.daemon;
 
 import java.time.Instant;
 import java.util.Collections;
-import java.util.stream.Collectors;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.history.HistoryEvent;
+import org.quorate.history.SilenceText;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
@@ -75,9 +75,7 @@ final class MembershipRouter {
             }
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 to.dc().offer(new DcEvent.NodeSilent(node, incarnation, Collections.max(silentFor.values()),
-                        "not heard for " + Collections.min(silentFor.values()).toMillis() + " ms by "
-                                + silentFor.keySet().stream().map(NodeName::value).sorted()
-                                        .collect(Collectors.joining(" and "))));
+                        SilenceText.of(silentFor)));
             case MembershipEvent.NodeStalled(var node, var incarnation, var index, var stoodStill) -> {
                 var why = "its log is stuck at " + index + " for " + stoodStill.toMillis() + " ms";
                 if (node.equals(self)) {

@@ -19,6 +19,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Owners;
 import org.quorate.state.Progress;
@@ -120,8 +121,12 @@ public final class EntryEvents {
     private void lost(Command.NodeLost lost) {
         var text = "node " + lost.node() + " is lost: " + lost.why();
         var detection = Owners.timings(entry.before().configuration()).failureDetection();
+        var known = entry.before().nodes().get(lost.node());
+        // The services of a restarting node run on while its daemon is silent.
+        var silence = SilenceText.length(lost.why())
+                .filter(_ -> known != null && known.presence() != NodeStatus.Presence.RESTARTING);
         events.add(event(Kind.NODE_LOST, text).on(lost.node())
-                .with(Fact.UNNOTICED, Durations.text(detection)));
+                .with(Fact.UNNOTICED, Durations.text(silence.orElse(detection))));
     }
 
     private void wentAlone(Command.WentAlone went) {

@@ -36,7 +36,7 @@ public final class IncidentAdvice {
         if (Durations.parse(cause.fact(Fact.UNNOTICED)).filter(time -> time.compareTo(SLOW) >= 0)
                 .isPresent()) {
             advice.add("To notice this sooner, lower " + (cause.kind() == Kind.NODE_LOST
-                    ? "failure-detection."
+                    ? "failure-detection, or find what kept the cluster without a DC."
                     : "the monitor interval of " + cause.resource() + "."));
         }
         incident.outages().stream().filter(outage -> outage.end() == Incident.End.NOT_YET)

@@ -1,13 +1,16 @@
 package org.quorate.history;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.state.Command;
@@ -142,6 +145,17 @@ class IncidentsTest {
 
         assertThat(outages(only())).containsExactly("db 200 RECOVERED n2");
         assertThat(only().timeline()).anyMatch(event -> event.text().contains("confirmed"));
+    }
+
+    @Test
+    void anOutageCountsFromTheLastHeartbeatHoweverLateTheLogLearnsOfIt() {
+        var why = SilenceText.of(new TreeMap<>(
+                Map.of(Story.n("n2"), Duration.ofMinutes(4), Story.n("n3"), Duration.ofMinutes(15))));
+        past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), why, past.tick()));
+        past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
+        past.run(start("n2", 1, "db"));
+
+        assertThat(only().outage()).hasMillis(240_200);
     }
 
     @Test
