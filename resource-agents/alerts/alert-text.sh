@@ -34,7 +34,7 @@ esac
 case $CRM_alert_kind:$code in
 quorum:[!0]* | blocked:[!0]* | fencing:[!0]* | lapse:2) severity=critical ;;
 esac
-summary=$(printf '%s' "$summary" | tr '\000-\037\177' ' ')
+summary=$(printf '%s' "${CRM_alert_cluster:+cluster $CRM_alert_cluster: }$summary" | tr '\000-\037\177' ' ')
 
 case ${level:-warning}:$severity in
 info:* | warning:warning | warning:critical | critical:critical) ;;

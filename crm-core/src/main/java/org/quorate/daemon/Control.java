@@ -29,6 +29,7 @@ import org.quorate.codec.OutcomeCodec;
 import org.quorate.daemon.enrolment.EnrolmentDesk;
 import org.quorate.dc.Deputy;
 import org.quorate.decision.Explain;
+import org.quorate.executor.AlertRunner;
 import org.quorate.executor.Guardian;
 import org.quorate.executor.Pauses;
 import org.quorate.history.EntryNotes;
@@ -60,6 +61,7 @@ final class Control implements ClusterControl {
     private final Vault vault;
     private final InquiryDesk inquiries;
     private final Pauses pauses;
+    private final AlertRunner alerts;
     private final Inbox inbox;
     private final CompletionStage<String> ended;
     private final VoterAddresses places;
@@ -83,7 +85,8 @@ final class Control implements ClusterControl {
             Supplier<SortedMap<ResourceId, ResourceOnNode>> served) {}
 
     /** This node's agents, the vault for their secrets, the way to ask other nodes' agents, and pausing. */
-    record Agents(AgentCatalog installed, ClusterVault vault, InquiryDesk inquiries, Pauses pauses) {}
+    record Agents(AgentCatalog installed, ClusterVault vault, InquiryDesk inquiries, Pauses pauses,
+            AlertRunner alerts) {}
 
     Control(DaemonSettings settings, Parts parts, ClusterHistory history) {
         this.history = history;
@@ -94,6 +97,7 @@ final class Control implements ClusterControl {
         vault = parts.agents().vault();
         inquiries = parts.agents().inquiries();
         pauses = parts.agents().pauses();
+        alerts = parts.agents().alerts();
         inbox = parts.inbox();
         ended = parts.ended();
         places = parts.places();
@@ -186,6 +190,8 @@ final class Control implements ClusterControl {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
+        alerts.failing().forEach(id -> notes.add("alert " + id + " has failed on this node in the last "
+                + "hour; the reason is in " + settings.folders().log()));
         return notes;
     }
 

@@ -110,7 +110,7 @@ final class Daemon implements AutoCloseable {
         machine = new MachineChecks(settings);
         inquiries = new InquiryDesk(life, executor.validations(), this::findings, this::log);
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
-        alerts = new Alerts(settings.node(), life, executor.alerts());
+        alerts = new Alerts(settings.cluster(), settings.node(), life, executor.alerts());
         var drills = new Drills(life, settings.folders(), executor.processes());
         replicated = new ReplicatedState(() -> listener().changed(),
                 new EntryReaders(life, new Narrator(Instant.now()), inquiries, alerts, drills, history));
@@ -141,9 +141,9 @@ final class Daemon implements AutoCloseable {
         var identity = new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot());
         pair = pairKeeper(identity, toLoop);
         control = new Control(settings, new Control.Parts(replicated, membership,
-                new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses()), toLoop,
-                effects.ended(), places,
-                this::punctuality,
+                new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses(),
+                        executor.alerts()),
+                toLoop, effects.ended(), places, this::punctuality,
                 new Control.Alone(identity, pair, loop::served)), history);
         inbox.set(event -> {
             control.follow(event);

@@ -1,5 +1,6 @@
 package org.quorate.executor;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.Collection;
@@ -23,6 +24,7 @@ public final class AlertRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AlertRunner.class);
     private static final String PREFIX = "CRM_alert_";
     private static final int AT_ONCE = 16;
+    private static final Duration FAILURE_SHOWN = Duration.ofHours(1);
     /** A warning is logged whenever an alert falls that many events behind. */
     private static final int BACKLOG = 20;
     /** The Pacemaker version whose variables we provide. Agents refuse to run without a version. */
@@ -36,6 +38,11 @@ public final class AlertRunner implements AutoCloseable {
     private final AtomicLong sequence = new AtomicLong();
     /** The alert of each event that waits or is being sent. */
     private final Map<AgentRun, String> open = new ConcurrentHashMap<>();
+    /**
+     * When each alert last failed. A later success proves nothing, because an agent also succeeds when it
+     * drops an event as unimportant.
+     */
+    private final Map<Alert, Long> failedAt = new ConcurrentHashMap<>();
 
     AlertRunner(AgentLauncher launcher) {
         this.launcher = launcher;
@@ -66,6 +73,7 @@ public final class AlertRunner implements AutoCloseable {
 
     /** Drops the events of alerts that are no longer configured. */
     public void keepOnly(Collection<Alert> alerts) {
+        failedAt.keySet().retainAll(alerts);
         var ids = alerts.stream().map(Alert::id).toList();
         open.forEach((run, id) -> {
             if (!ids.contains(id)) {
@@ -74,12 +82,21 @@ public final class AlertRunner implements AutoCloseable {
         });
     }
 
+    /** The alerts whose agent has failed in the last hour, and that have not been edited since. */
+    public List<String> failing() {
+        failedAt.values().removeIf(at -> System.nanoTime() - at > FAILURE_SHOWN.toNanos());
+        return failedAt.keySet().stream().map(Alert::id).distinct().sorted().toList();
+    }
+
     private void run(Alert alert, Map<String, String> variables, Instant at, AgentRun run) {
         var command = List.of("/bin/sh", "-c", STAMPED, alert.path(), at.toString(),
                 alert.meta().getOrDefault("timestamp-format", "%H:%M:%S.%06N"));
         launcher.command(command, variables, alert.timeout(), run).failure(alert.timeout())
                 .filter(_ -> !run.isCancelled())
-                .ifPresent(why -> LOG.warn("alert {} failed: {}", alert.id(), Printable.line(why)));
+                .ifPresent(why -> {
+                    LOG.warn("alert {} failed: {}", alert.id(), Printable.line(why));
+                    failedAt.put(alert, System.nanoTime());
+                });
         open.remove(run);
     }
 

@@ -43,4 +43,20 @@ class AlertRunnerTest {
                     .untilAsserted(() -> assertThat(told).hasContent("first\nconfigured again"));
         }
     }
+
+    @Test
+    void anAlertThatFailsIsShownUntilItIsEdited(@TempDir Path folder) throws IOException {
+        var alert = new Alert("mail", "/bin/false", "ops", Map.of(), Map.of(), List.of());
+        try (var shop = ExecutorFixture.in(folder)) {
+            var alerts = shop.executor.alerts();
+            alerts.tell(alert, Map.of(), Instant.EPOCH);
+            await().atMost(PATIENCE).until(() -> !alerts.failing().isEmpty());
+
+            alerts.keepOnly(List.of(alert));
+            assertThat(alerts.failing()).containsExactly("mail");
+
+            alerts.keepOnly(List.of(new Alert("mail", "/bin/true", "ops", Map.of(), Map.of(), List.of())));
+            assertThat(alerts.failing()).isEmpty();
+        }
+    }
 }

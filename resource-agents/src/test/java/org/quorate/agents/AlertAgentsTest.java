@@ -12,8 +12,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the alert agents against receivers on the loopback address. */
 class AlertAgentsTest {
@@ -58,11 +63,59 @@ class AlertAgentsTest {
         }
     }
 
+    private static String request(ServerSocket server, String answer) throws IOException {
+        try (var peer = server.accept()) {
+            reply(peer, "HTTP/1.1 " + answer + "\r\nContent-Length: 0\r\nConnection: close\r\n");
+            return new String(peer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {301, 302, 307, 308, 503})
+    void theWebhookPostsAgainAfterARedirectOrAnOutage(int status) throws IOException, InterruptedException {
+        try (var server = listen()) {
+            var agent = start("webhook", "http://127.0.0.1:" + server.getLocalPort(), "CRM_alert_cluster",
+                    "shop");
+            request(server, status + " Elsewhere\r\nLocation: /new");
+
+            assertThat(request(server, "200 OK")).startsWith("POST ").contains("cluster shop: n1: quorum");
+            assertThat(agent.waitFor()).isZero();
+        }
+    }
+
     @Test
-    void theMailHasTheTextAndNoHeaderFromIt() throws IOException, InterruptedException {
+    void theWebhookFailsIfNobodyTakesTheEvent() throws IOException, InterruptedException {
+        try (var server = listen()) {
+            var agent = start("webhook", "http://127.0.0.1:" + server.getLocalPort());
+            request(server, "302 Nowhere");
+
+            assertThat(agent.inputReader().readLine()).endsWith("HTTP 302");
+            assertThat(agent.waitFor()).isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            slack       | {"text": "[critical] n1: &lt;!all&gt; &amp;", "mrkdwn": false}
+            google-chat | {"text": "[critical] n1: \\u2039!all\\u203a &"}
+            teams       | [{"type": "TextRun", "text": "[critical] n1: <!all> &"}]}]}}]}
+            """)
+    void aChatGetsItsOwnFormatAndNoMention(String format, String end)
+            throws IOException, InterruptedException {
+        try (var server = listen()) {
+            var agent = start("webhook", "http://127.0.0.1:" + server.getLocalPort(), "format", format,
+                    "CRM_alert_desc", "<!all> &");
+
+            assertThat(request(server, "200 OK")).endsWith(end);
+            assertThat(agent.waitFor()).isZero();
+        }
+    }
+
+    /** What a relay hears that offers STARTTLS, and then cannot begin it. */
+    private static List<String> mailed(String starttls, int exit) throws IOException, InterruptedException {
         var heard = new ArrayList<String>();
         try (var server = listen()) {
-            var agent = start("mail", "ops@example.org", "server",
+            var agent = start("mail", "ops@example.org, night@example.org", "starttls", starttls, "server",
                     "smtp://127.0.0.1:" + server.getLocalPort());
             try (var peer = server.accept()) {
                 var lines = new BufferedReader(
@@ -71,15 +124,36 @@ class AlertAgentsTest {
                 for (var line = lines.readLine(); line != null; line = lines.readLine()) {
                     heard.add(line);
                     if (!heard.contains("DATA") || heard.contains(".") || line.equals("DATA")) {
-                        reply(peer, line.equals("DATA") ? "354 go on" : "250 ok");
+                        reply(peer, relayAnswer(line));
                     }
                 }
             }
-            assertThat(agent.waitFor()).isZero();
+            assertThat(agent.waitFor()).isEqualTo(exit);
         }
-        assertThat(heard)
-                .contains("RCPT TO:<ops@example.org>", "Subject: [critical] n1: " + TEXT.replace('\n', ' '))
+        return heard;
+    }
+
+    private static String relayAnswer(String line) {
+        return switch (line.split(" ", -1)[0]) {
+            case "EHLO" -> "250-test\r\n250 STARTTLS";
+            case "STARTTLS" -> "454 not now";
+            case "DATA" -> "354 go on";
+            default -> "250 ok";
+        };
+    }
+
+    @Test
+    void theMailHasTheTextAndNoHeaderFromIt() throws IOException, InterruptedException {
+        assertThat(mailed("", 0))
+                .contains("STARTTLS", "RCPT TO:<ops@example.org>", "RCPT TO:<night@example.org>",
+                        "Subject: [critical] n1: " + TEXT.replace('\n', ' '))
+                .anyMatch(line -> line.startsWith("Message-ID: <"))
                 .noneMatch(line -> line.startsWith("Bcc"));
+    }
+
+    @Test
+    void noMailGoesInTheClearIfTlsIsRequired() throws IOException, InterruptedException {
+        assertThat(mailed("required", 64)).contains("STARTTLS").doesNotContain("DATA");
     }
 
     @Test
@@ -92,6 +166,8 @@ class AlertAgentsTest {
 
             assertThat(new String(packet.getData(), StandardCharsets.ISO_8859_1)).contains("night-shift",
                     TEXT.replace('\n', ' '));
+            assertThat(HexFormat.of().formatHex(packet.getData())).as("1.3.6.1.4.1.32723.2.1")
+                    .contains("060a2b0601040181ff530201");
             assertThat(agent.waitFor()).isZero();
         }
     }

@@ -3,6 +3,7 @@ package org.quorate.daemon.alerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.StatusMaking;
@@ -22,13 +23,15 @@ public final class Alerts implements AutoCloseable {
     private static final Duration REST = Duration.ofMillis(500);
     private static final Duration IDLE = Duration.ofMinutes(10);
 
+    private final String cluster;
     private final NodeName self;
     private final String life;
     private final AlertRunner runner;
     private volatile boolean closing;
 
     /** @param life names this run of the daemon */
-    public Alerts(NodeName self, String life, AlertRunner runner) {
+    public Alerts(String cluster, NodeName self, String life, AlertRunner runner) {
+        this.cluster = cluster;
         this.self = self;
         this.life = life;
         this.runner = runner;
@@ -45,7 +48,8 @@ public final class Alerts implements AutoCloseable {
             }
             for (var alert : Alert.of(entry.before().configuration())) {
                 new AlertEvents(self, entry.before(), entry.after()).of(entry.command()).filter(alert::wants)
-                        .forEach(event -> runner.tell(alert, event, entry.command().at()));
+                        .forEach(event -> runner.tell(alert, named(event, entry.after()),
+                                entry.command().at()));
             }
         }
     }
@@ -58,7 +62,13 @@ public final class Alerts implements AutoCloseable {
 
     private void tell(ClusterState state, Map<String, String> event) {
         Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event))
-                .forEach(alert -> runner.tell(alert, event, Instant.now()));
+                .forEach(alert -> runner.tell(alert, named(event, state), Instant.now()));
+    }
+
+    private Map<String, String> named(Map<String, String> event, ClusterState state) {
+        var named = new TreeMap<>(event);
+        named.put("cluster", state.configuration().property("cluster-name").orElse(cluster));
+        return named;
     }
 
     /**
