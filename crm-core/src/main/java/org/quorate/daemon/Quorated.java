@@ -22,18 +22,21 @@ import org.quorate.model.Problem;
 import org.quorate.model.Release;
 import org.quorate.model.Suggestion;
 import org.quorate.node.Leaving;
+import org.quorate.node.NodeEffect;
 import org.quorate.node.ShutdownBlockers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The daemon's command line. Exit status: 0 clean leave, 1 cannot start or continue, 2 usage, 70 internal
- * error.
+ * error, 75 start again.
  */
 public final class Quorated {
 
     static final int REFUSED = 1;
     static final int USAGE = 2;
+    /** Asks the supervisor for a new daemon, because the shell that wanted one may be gone. */
+    private static final int START_AGAIN = 75;
 
     /** How long after shutdown-escalation a daemon that was told to end (SIGTERM) exits in any case. */
     private static final Duration LEAVE_MARGIN = Duration.ofMinutes(5);
@@ -194,6 +197,8 @@ public final class Quorated {
                 return refusedToServe(new Problem("", daemon.failure()));
             }
             log().info("quorated ends why=\"{}\"", why);
+            return why.equals(NodeEffect.Exit.FOR_RESTART.why())
+                    && "yes".equals(System.getenv("QUORATE_SUPERVISED")) ? START_AGAIN : 0;
         } catch (LogStartFailed e) {
             return refusedToServe(problem(e));
         } catch (IOException e) {
@@ -202,7 +207,6 @@ public final class Quorated {
             Thread.currentThread().interrupt();
             return Crash.EXIT_STATUS;
         }
-        return 0;
     }
 
     /**

@@ -109,7 +109,10 @@ public sealed interface NodeEffect {
     record WakeAt(long bootNanos) implements NodeEffect {}
 
     /** This node has left the cluster; end the daemon. */
-    record Exit(String why) implements NodeEffect {}
+    record Exit(String why) implements NodeEffect {
+
+        public static final Exit FOR_RESTART = new Exit("restarting; resources keep running");
+    }
 
     /** A line for the operator's log. */
     record Say(String line) implements NodeEffect {}

@@ -47,6 +47,6 @@ final class Restarting {
 
     private static void exit(NodeStep step) {
         step.state = step.state.withPhase(new Phase.Away());
-        step.add(new NodeEffect.Exit("restarting; resources keep running"));
+        step.add(NodeEffect.Exit.FOR_RESTART);
     }
 }

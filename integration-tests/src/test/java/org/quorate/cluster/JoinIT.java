@@ -55,6 +55,14 @@ class JoinIT {
     }
 
     @Test
+    @Order(0)
+    void aMachineInNoClusterSaysSo() throws IOException {
+        for (var line : List.of("crm status", "crm cluster start")) {
+            assertThat(type("n2", line).text()).contains("in no cluster yet", "crm cluster init");
+        }
+    }
+
+    @Test
     @Order(1)
     void aRefusedJoinSaysWhyAndLeavesNothing() throws IOException {
         var line = lines.getFirst();

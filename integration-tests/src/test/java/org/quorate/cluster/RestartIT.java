@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.quorate.crmsh.demo.View;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
@@ -98,7 +99,10 @@ class RestartIT {
     @Order(4)
     void aPlannedRestartOfTheDaemonLeavesItsServiceRunning() throws IOException {
         lowerByHalves("10s", "5s", "2s");
-        assertServiceSurvives("failure-detection=1s", server -> test.crm(server, "cluster", "restart"));
+        assertServiceSurvives("failure-detection=1s", server -> {
+            test.crm(server, "cluster", "restart");
+            assertThat(test.cluster().status(server).map(View::of).filter(View::isQuorate)).isPresent();
+        });
     }
 
     /** Lowers failure detection in steps, because one large step would end the leases. See docs/timing.md. */

@@ -125,6 +125,22 @@ class SystemdIT {
         assertThat(type(test.active("web"), "cat /proc/sys/vm/compact_unevictable_allowed")).isEqualTo("0");
     }
 
+    /** The call is all that an interrupted {@code crm cluster restart} has done. */
+    @Test
+    void aRestartNeedsNoShellToStartTheNewDaemon() throws IOException {
+        var serves = test.active("web");
+        var before = story(serves);
+        var query = "systemctl show --value --property=MainPID quorated";
+        var gone = List.of("0", type(serves, query));
+
+        serves.exec(List.of("curl", "--silent", "--unix-socket", "/run/quorate/quorate.sock", "--data", "{}",
+                "http://q/v1/cluster/restart"), STEP);
+
+        test.await("a new daemon runs", ClusterUnderTest.RECOVERY, () -> !gone.contains(type(serves, query)));
+        runs();
+        assertThat(story(serves)).isEqualTo(before);
+    }
+
     @Test
     void aUnitIsStoppedAndStarted() throws IOException {
         var serves = test.active("web");

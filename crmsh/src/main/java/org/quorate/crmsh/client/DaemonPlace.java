@@ -53,6 +53,11 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
                 path(environment.get("CIB_file")));
     }
 
+    /** Whether the machine has no settings, and nothing has named a daemon in another place. */
+    public boolean isInNoCluster() {
+        return settings.equals(SETTINGS) && socket.equals(Path.of(RUN, SOCKET)) && Files.notExists(settings);
+    }
+
     /** The daemon's run folder. */
     public Path run() {
         var folder = socket.toAbsolutePath().getParent();

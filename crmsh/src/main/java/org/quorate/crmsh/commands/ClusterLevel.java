@@ -138,10 +138,15 @@ final class ClusterLevel implements Level {
             return;
         }
         at(options, there -> {
-            new DaemonStarter(there).checkSettings();
+            var starter = new DaemonStarter(there);
+            starter.checkSettings();
+            boolean hadQuorum = starter.hasQuorum();
             end(there, "/v1/cluster/restart", Json::object, limit);
+            starter.start(settings(options));
+            if (hadQuorum) {
+                starter.awaitQuorum();
+            }
         });
-        new DaemonStarter(session).start(settings(options));
     }
 
     private void turnOnGraces() {

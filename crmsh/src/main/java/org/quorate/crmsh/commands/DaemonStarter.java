@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -24,6 +25,7 @@ final class DaemonStarter {
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
     private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(25);
+    private static final Duration JOIN_PAUSE = Duration.ofMillis(200);
     private static final List<Path> UNITS = List.of(Path.of("/etc/systemd/system/quorated.service"),
             Path.of("/usr/lib/systemd/system/quorated.service"),
             Path.of("/lib/systemd/system/quorated.service"));
@@ -46,6 +48,8 @@ final class DaemonStarter {
         try {
             if (settings.isEmpty() && isSystemdInCharge()) {
                 startThroughSystemd(place);
+            } else if (place.isInNoCluster()) {
+                throw Refusal.because(Replies.NO_CLUSTER);
             } else {
                 startInBackground(place);
             }
@@ -66,6 +70,22 @@ final class DaemonStarter {
             throw Refusal.because("nothing was restarted, because a new daemon could not start: "
                     + String.join("; ", (checked.error().isEmpty() ? checked.text() : checked.error()).lines()
                             .limit(LAST_LINES).toList()));
+        }
+    }
+
+    boolean hasQuorum() {
+        return session.api().onCluster(() -> session.status(ANSWER_LIMIT))
+                .filter(status -> status.quorum().isQuorate()).isPresent();
+    }
+
+    /** A daemon answers before it has joined. */
+    void awaitQuorum() {
+        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        while (!hasQuorum()) {
+            if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0) {
+                throw Refusal.because("quorated was restarted, but has no quorum yet; see: crm status");
+            }
+            LockSupport.parkNanos(JOIN_PAUSE.toNanos());
         }
     }
 
@@ -96,6 +116,12 @@ final class DaemonStarter {
             if (waitFor(Optional.empty(), place, ASK_AGAIN)) {
                 session.say("quorated is running");
                 return;
+            }
+            // The package's unit is skipped without settings. The operator's own may name another file.
+            if (place.isInNoCluster()
+                    && new ProcessBuilder("systemctl", "--quiet", "is-active", "quorated").start()
+                            .waitFor() != 0) {
+                throw Refusal.because(Replies.NO_CLUSTER);
             }
         } while (System.nanoTime() - deadline < 0);
         throw Refusal.because("quorated was started but does not answer at " + place.socket() + " after "

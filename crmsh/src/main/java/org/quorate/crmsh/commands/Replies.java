@@ -3,8 +3,8 @@ package org.quorate.crmsh.commands;
 import java.nio.file.Files;
 import java.util.List;
 import org.quorate.codec.JsonAt;
-import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.model.Problem;
 
 /** Turns a reply of the daemon into its body, or into an error for the user. */
@@ -12,6 +12,8 @@ record Replies(DaemonPlace place) {
 
     static final String NOT_RUNNING = "quorated is not running";
 
+    static final String NO_CLUSTER = "this machine is in no cluster yet: it has no " + DaemonPlace.SETTINGS
+            + "\n  make one: crm cluster init\n  join one: type 'crm cluster token' on one of its nodes";
     private static final int NOT_AGREED = 503;
     private static final int OUTCOME_UNKNOWN = 504;
 
@@ -54,6 +56,9 @@ record Replies(DaemonPlace place) {
         if (Files.exists(place.settings()) && !Files.isReadable(place.settings())) {
             return Refusal.because(place.settings() + " cannot be read, so the daemon's socket is not known;"
                     + " be root, or set QUORATE_SOCKET");
+        }
+        if (place.isInNoCluster()) {
+            return Refusal.because(NOT_RUNNING + ", and " + NO_CLUSTER);
         }
         return Refusal.because(NOT_RUNNING + " on this node: nobody answers at " + place.socket()
                 + " (" + why + ")\n  its log:  " + place.log() + "\n  start it: crm cluster start");
