@@ -104,7 +104,7 @@ final class JoinGate {
             LOG.warn(
                     "this node does not ask to join: it hears authentic heartbeats "
                             + "from fewer than a majority of the voters {} (is the UDP "
-                            + "port open, and cluster.key the same everywhere?)",
+                            + "port open, and are the keys of this cluster?)",
                     voters);
         }
     }

@@ -131,7 +131,7 @@ public final class EntryEvents {
 
     private void wentAlone(Command.WentAlone went) {
         for (var other : entry.after().voters().awaited()) {
-            if (went.warrant() != Warrant.OUT) {
+            if (went.warrant() != Warrant.OUT && entry.after().nodes().containsKey(other.name())) {
                 events.add(event(Kind.NODE_LOST, "node " + other.name() + " is off: "
                         + (went.warrant() == Warrant.FENCED ? "fenced with " : "") + went.how())
                         .on(other.name()));

@@ -29,10 +29,13 @@ public record ForcedQuorum(Warrant warrant, List<Voter> others, Optional<String>
 
     static ForcedQuorum of(WholeLog log, Sight sight, NodeName self) {
         var voters = log.last().voters().or(sight.atSetUp(), Instant.EPOCH).all();
-        var others = voters.stream().filter(voter -> !voter.name().equals(self)).toList();
-        boolean losesNothing = log.peer(self)
-                .filter(peer -> log.isOut(self, peer) || Verdict.mayShoot(log, sight, self)).isPresent();
-        return new ForcedQuorum(losesNothing ? Warrant.CONFIRMED : Warrant.FORCED, others,
+        var confirmed = log.peer(self)
+                .filter(peer -> log.isOut(self, peer) || Verdict.mayShoot(log, sight, self));
+        // A newcomer to a pair need not be off.
+        var others = voters.stream()
+                .filter(voter -> confirmed.map(voter.name()::equals).orElse(!voter.name().equals(self)))
+                .toList();
+        return new ForcedQuorum(confirmed.isPresent() ? Warrant.CONFIRMED : Warrant.FORCED, others,
                 refusal(log, sight, others, voters.size() > others.size()));
     }
 

@@ -23,11 +23,28 @@ public final class Pairs {
 
     /** Whether the voters are two data nodes with the rules of a pair. One of them may be awaited. */
     public static boolean isPair(ClusterState state) {
-        return state.voters().hasPairRules() && areTwoDataNodes(state.voters());
+        return state.voters().hasPairRules() && areTwoDataNodes(withoutNewcomer(state));
+    }
+
+    /**
+     * A third machine that is awaited and has never joined does not end a pair. It owns nothing, and it may
+     * be days until it is set up.
+     */
+    private static List<Voter> withoutNewcomer(ClusterState state) {
+        var all = state.voters().all();
+        return all.size() != 3
+                ? all
+                : all.stream().filter(
+                        voter -> state.voters().allow(voter.name())
+                                || state.nodes().containsKey(voter.name()))
+                        .toList();
     }
 
     public static boolean areTwoDataNodes(Voters voters) {
-        var all = voters.all();
+        return areTwoDataNodes(voters.all());
+    }
+
+    private static boolean areTwoDataNodes(List<Voter> all) {
         return all.size() == 2 && all.stream().allMatch(voter -> voter.kind() == Kind.NODE);
     }
 
@@ -38,11 +55,11 @@ public final class Pairs {
                 && voters.listed().values().stream().allMatch(each -> each.voter().kind() == Kind.NODE);
     }
 
-    /** The other node of a pair. Empty during a change of voters, because the other two may be a majority. */
+    /** The other node of a pair. Empty while a third voter leaves: it and the peer may be a majority. */
     public static Optional<NodeName> peer(ClusterState state, NodeName self) {
         var voters = state.voters();
         var names = new TreeSet<>(voters.former());
-        voters.all().forEach(voter -> names.add(voter.name()));
+        withoutNewcomer(state).forEach(voter -> names.add(voter.name()));
         names.remove(self);
         return isPair(state) && voters.allow(self) && names.size() == 1
                 ? Optional.of(names.getFirst())

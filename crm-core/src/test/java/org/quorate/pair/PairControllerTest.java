@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
@@ -22,8 +24,10 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Pairs;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
+import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
 
 /** Drives the controller of n1, whose peer n2 falls silent. The simulator covers the interplay of two. */
@@ -169,8 +173,35 @@ class PairControllerTest {
         assertThat(step(closed(Story.joined("n2", 2, Story.UPGRADED)))).contains(new PairEffect.Reopen());
     }
 
+    private void awaitThird(NodeStatus.Kind kind) {
+        story.apply(new Command.ChangeVoters("add", Story.NOON, Story.ORIGIN, -1, VOTERS,
+                new VoterChange.Add(new NodeName("arb"), kind, "arb:1", List.of("arb:2"))));
+        assertThat(story.state().voters().awaited()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aNewcomerThatIsOnlyAwaitedKeepsNoNodeFromGoingOn(NodeStatus.Kind kind) {
+        awaitThird(kind);
+
+        assertThat(silenceUntilItCloses()).isPresent();
+        assertThat(step(closed())).anyMatch(PairEffect.Shoot.class::isInstance);
+        assertThat(ForcedQuorum.of(sight(), N1))
+                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, VOTERS.subList(1, 2), Optional.empty()));
+    }
+
+    /** Going on alone would declare it off too. */
+    @Test
+    void anAwaitedFormerMemberIsNoNewcomer() {
+        awaitThird(NodeStatus.Kind.NODE);
+        var status = Objects.requireNonNull(story.state().nodes().get(N2));
+
+        assertThat(Pairs.peer(story.state().with(new NodeName("arb"), status), N1)).isEmpty();
+    }
+
     @Test
     void aThirdReplicaForbidsGoingOnAlone() {
+        awaitThird(NodeStatus.Kind.ARBITER);
         silenceUntilItCloses();
 
         assertThat(step(new PairEvent.Closed(new TreeMap<>(), Set.of(N1, N2, new NodeName("arb")), 1)))

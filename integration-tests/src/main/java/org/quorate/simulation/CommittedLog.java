@@ -69,7 +69,12 @@ final class CommittedLog {
     /** Those voters, and the node of a pair that is out and returns by itself. */
     SortedSet<NodeName> expectedVoters() {
         var names = new TreeSet<>(newestVoters());
-        newest.voters().awaited().stream().filter(_ -> Pairs.isPair(newest)).map(Voter::name)
+        boolean hasGoneAlone = !newest.voters().lineage().epochs().isEmpty();
+        newest.voters().awaited().stream()
+                .filter(voter -> newest.voters().all().size() == 2
+                        ? Pairs.isPair(newest)
+                        : hasGoneAlone && newest.nodes().containsKey(voter.name()))
+                .map(Voter::name)
                 .forEach(names::add);
         return names;
     }

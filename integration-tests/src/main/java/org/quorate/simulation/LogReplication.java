@@ -186,8 +186,8 @@ final class LogReplication {
         long committed = replica.applier().committed();
         for (long index = disk.lastIndex(); index > committed && disk.termAt(index) == disk.term; index--) {
             long reached = index;
-            if (replica.isMajority((int) disk.peers().keySet().stream()
-                    .filter(peer -> matched.getOrDefault(peer, 0L) >= reached).count())) {
+            if (replica.isMajority(disk.peers().keySet().stream()
+                    .filter(peer -> matched.getOrDefault(peer, 0L) >= reached).toList())) {
                 committed = index;
             }
         }

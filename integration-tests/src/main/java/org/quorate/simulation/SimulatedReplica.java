@@ -1,5 +1,6 @@
 package org.quorate.simulation;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Optional;
@@ -346,12 +347,20 @@ final class SimulatedReplica {
         awaitLeader();
     }
 
-    boolean isMajority(int count) {
+    /** Until a third replica is agreed, Ratis needs both of the former two. A pair relies on that. */
+    boolean isMajority(Collection<NodeName> nodes) {
+        var former = disk.peersAt(disk.peersSince() - 1).keySet();
+        boolean growsFromTwo = former.size() == 2 && disk.peers().size() == 3
+                && disk.peersSince() > applier.committed();
+        return isMajority(nodes.size()) && (!growsFromTwo || nodes.containsAll(former));
+    }
+
+    private boolean isMajority(int count) {
         return count > disk.peers().size() / 2;
     }
 
     private void leadIfElected() {
-        if (role != Role.CANDIDATE || !isMajority(votes.size())) {
+        if (role != Role.CANDIDATE || !isMajority(votes)) {
             return;
         }
         if (ballot == Ballot.PRE_VOTE) {

@@ -3,7 +3,9 @@ package org.quorate.simulation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
@@ -100,6 +102,26 @@ final class PlantedInPairs {
         public PairEvent heard(Site by, PairEvent event) {
             return event instanceof PairEvent.Closed closed
                     ? new PairEvent.Closed(new TreeMap<>(), closed.replicas(), closed.epoch())
+                    : event;
+        }
+    }
+
+    /** A node goes on alone although its log has a third replica, which is a majority with the peer. */
+    static final class ThirdReplicaIsIgnored extends Seams {
+
+        private static final Set<NodeName> PAIR = Set.of(new NodeName("n1"), new NodeName("n2"));
+
+        @Override
+        public Sight seen(Site by, Sight sight) {
+            return new Sight(sight.state(), sight.atSetUp(), sight.view(), sight.hasLease(),
+                    sight.leadership(),
+                    sight.replicas().size() > 2 ? PAIR : sight.replicas(), sight.attributes(), sight.own());
+        }
+
+        @Override
+        public PairEvent heard(Site by, PairEvent event) {
+            return event instanceof PairEvent.Closed closed
+                    ? new PairEvent.Closed(closed.later(), PAIR, closed.epoch())
                     : event;
         }
     }

@@ -108,6 +108,26 @@ class PlantedPairBugsTest {
         assertThat(outs(found.orElseThrow(), new PlantedInPairs.AloneOnlyOnce())).isZero();
     }
 
+    /** At each step of the addition the two are cut apart, and a moment later from the newcomer too. */
+    @Listed("planted bug")
+    @Test
+    void aPairFencesWhileItAwaitsANewcomerButNotOnceThatHasAReplica() {
+        var apart = List.of(new Network.Way(OWNER, OTHER), new Network.Way(OTHER, OWNER));
+        var stories = LongStream.range(0, 12).mapToObj(step -> scenario(1,
+                List.of(new Trouble.VoterComes(at(70), millis(200), new NodeName("n8")),
+                        new Trouble.Cut(at(660 + 25 * step), millis(4000), List.of(Network.Kind.values()),
+                                apart),
+                        new Trouble.Blackout(at(860 + 25 * step), millis(4000)))))
+                .toList();
+
+        assertThat(stories.stream().map(story -> ScenarioRunner.run(story, Trace.Reader.NOBODY)))
+                .allSatisfy(run -> assertThat(run.violation()).isEmpty())
+                .anyMatch(run -> run.happenings().of(Warrant.FENCED) > 0);
+        assertThat(stories.stream().anyMatch(story -> ScenarioRunner
+                .run(story, new PlantedInPairs.ThirdReplicaIsIgnored(), Trace.Reader.NOBODY).broken()
+                .matches("NothingCrashes|" + TWO_LOGS))).as("the bug is found").isTrue();
+    }
+
     private static long outs(Scenario story, Seams seams) {
         return ScenarioRunner
                 .run(story.with(story.graces().with(GraceSetup.property("fencing-action", "off"))), seams,
