@@ -101,7 +101,8 @@ class RestartIT {
         lowerByHalves("10s", "5s", "2s");
         assertServiceSurvives("failure-detection=1s", server -> {
             test.crm(server, "cluster", "restart");
-            assertThat(test.cluster().status(server).map(View::of).filter(View::isQuorate)).isPresent();
+            assertThat(test.cluster().get(server, "/v1/status").map(View::of).filter(View::isQuorate))
+                    .isPresent();
         });
     }
 
