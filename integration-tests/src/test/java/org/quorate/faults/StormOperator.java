@@ -198,8 +198,12 @@ final class StormOperator {
 
     /** The voters change one at a time, and the newcomer cannot be added while a voter is refused. */
     private void cancelJoin() throws IOException {
+        if (!crm("cluster", "remove", Chore.NEWCOMER).succeeded()) {
+            return;
+        }
+        // Its replica may be part of the majority until the log has dropped it. A later commit follows that.
+        crm("node", "attribute", "n1", "set", "written", "cancelled");
         cluster.remove(cluster.lab().client());
-        crm("cluster", "remove", Chore.NEWCOMER);
         isFinished = true;
     }
 
