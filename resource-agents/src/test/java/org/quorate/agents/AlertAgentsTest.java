@@ -111,12 +111,12 @@ class AlertAgentsTest {
         }
     }
 
-    /** What a relay hears that offers STARTTLS, and then cannot begin it. */
+    /** What a relay hears that offers STARTTLS, and then cannot begin it. No file can be written. */
     private static List<String> mailed(String starttls, int exit) throws IOException, InterruptedException {
         var heard = new ArrayList<String>();
         try (var server = listen()) {
             var agent = start("mail", "ops@example.org, night@example.org", "starttls", starttls, "server",
-                    "smtp://127.0.0.1:" + server.getLocalPort());
+                    "smtp://127.0.0.1:" + server.getLocalPort(), "TMPDIR", "/proc/no-room");
             try (var peer = server.accept()) {
                 var lines = new BufferedReader(
                         new InputStreamReader(peer.getInputStream(), StandardCharsets.UTF_8));
