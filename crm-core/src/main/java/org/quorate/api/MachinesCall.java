@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import org.quorate.agent.Objection;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.membership.NodeName;
@@ -14,6 +15,9 @@ import org.quorate.state.FeatureLevel;
 
 /** Asks every member for the problems of its machine. */
 final class MachinesCall {
+
+    /** One sick node must not keep {@code crm cluster health} from showing the others. */
+    private static final long LIMIT_MS = 4000;
 
     private MachinesCall() {}
 
@@ -25,7 +29,8 @@ final class MachinesCall {
         var asked = new TreeMap<NodeName, CompletionStage<Optional<List<Objection>>>>();
         state.nodes().forEach((name, status) -> {
             if (status.isMember() && (canAskOthers || name.equals(control.view().node()))) {
-                asked.put(name, control.inquire(status.life(), List.of()));
+                asked.put(name, control.inquire(status.life(), List.of()).toCompletableFuture()
+                        .completeOnTimeout(Optional.empty(), LIMIT_MS, TimeUnit.MILLISECONDS));
             }
         });
         var problems = new ArrayList<Problem>();

@@ -18,6 +18,7 @@ public final class MetricsServer {
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     private final ClusterControl control;
+    private final Outlooks outlooks;
     private final Lock making = new ReentrantLock();
     /**
      * Guarded by the lock. The text of a thousand resources has 1.3 MB, and is not worth keeping between
@@ -29,6 +30,7 @@ public final class MetricsServer {
 
     private MetricsServer(ClusterControl control) {
         this.control = control;
+        outlooks = new Outlooks(control);
     }
 
     public static TcpPort start(HostPort address, ClusterControl control) throws IOException {
@@ -60,7 +62,8 @@ public final class MetricsServer {
     }
 
     private Response response() {
-        var metrics = new Metrics(StatusMaking.of(control, Instant.now()), LocalClusters.shown(control),
+        var status = StatusMaking.of(control, Instant.now());
+        var metrics = new Metrics(status, outlooks.of(status), LocalClusters.shown(control),
                 control.punctuality().heartbeats(),
                 control.history().failovers(), control.keys().certificate(), control.guardianTiming());
         return new Response(Reply.OK, "text/plain; version=0.0.4; charset=utf-8", metrics.text(), List.of());

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.codec.Json;
 import org.quorate.codec.OutlookJson;
@@ -15,24 +13,20 @@ import org.quorate.decision.rehearsal.Survival;
 import org.quorate.model.EnumWords;
 import org.quorate.state.ClusterState;
 import org.quorate.status.Assessment;
-import org.quorate.status.ClusterStatus;
-import org.quorate.status.Outlook;
 
 /** What further losses would do, and what the last one did. */
 final class OutlookCalls {
 
-    /** With more resources, the rehearsals would delay {@code crm status}. */
-    private static final int MOST_AT_A_GLANCE = 50;
     /** After this time, the cases that are left are counted and not played. */
     private static final Duration LIMIT = Duration.ofSeconds(25);
 
     private final ClusterControl control;
     private final InstantSource clock;
     private final OneAtATime turn = new OneAtATime("survive");
-    /** For the log index of the last relevant entry. */
-    private volatile Map.Entry<Long, String> glance = Map.entry(-1L, "");
+    private final Outlooks outlooks;
 
-    OutlookCalls(ClusterControl control, InstantSource clock) {
+    OutlookCalls(ClusterControl control, InstantSource clock, Outlooks outlooks) {
+        this.outlooks = outlooks;
         this.control = control;
         this.clock = clock;
     }
@@ -46,47 +40,14 @@ final class OutlookCalls {
     Reply outlook(Call call) {
         call.onlyQuery();
         var status = StatusMaking.of(control, clock.instant());
-        var assessment = Assessment.of(status);
+        var outlook = outlooks.of(status);
+        var assessment = Assessment.of(status, outlook);
         var fields = Reply.fields().put("user", call.caller().user())
                 .put("right", EnumWords.word(call.caller().rights().right()))
                 .put("level", EnumWords.word(assessment.level()))
                 .put("problems", Json.texts(assessment.problems()))
-                .putAll(OutlookJson.json(of(status)));
+                .putAll(OutlookJson.json(outlook));
         return Reply.ok(fields);
-    }
-
-    Outlook of(ClusterStatus status) {
-        return new Outlook(status.transition().isSettled() ? oneMoreLoss(control.state()) : "",
-                control.history().failovers().last().map(
-                        last -> new Outlook.LastFailover(last.number(), last.at(), last.cause(),
-                                last.outage())));
-    }
-
-    private String oneMoreLoss(ClusterState state) {
-        var known = glance;
-        if (known.getKey() != state.position().relevant()) {
-            known = Map.entry(state.position().relevant(),
-                    state.configuration().instances().size() > MOST_AT_A_GLANCE
-                            ? "For what one more loss would do, see: crm survive"
-                            : sentence(survival(control, state, clock.instant())));
-            glance = known;
-        }
-        return known.getValue();
-    }
-
-    private static String sentence(Survival survival) {
-        var fatal = survival.losses().stream()
-                .filter(loss -> survival.after(List.of(loss)).stream().anyMatch(Fate::isDown)).toList();
-        if (fatal.isEmpty()) {
-            return survival.after(List.of()).isEmpty() ? "" : "Every service would survive one more loss.";
-        }
-        var down = survival.after(fatal.subList(0, 1)).stream().filter(Fate::isDown).toList();
-        var same = fatal.stream().filter(loss -> loss.getClass() == fatal.getFirst().getClass())
-                .filter(loss -> survival.after(List.of(loss)).stream().filter(Fate::isDown).map(Fate::service)
-                        .toList().contains(down.getFirst().service()));
-        return "The loss of " + same.map(Loss::text).collect(Collectors.joining(" or ")) + " would stop "
-                + down.getFirst().service()
-                + (down.size() > 1 ? " and " + (down.size() - 1) + " more" : "") + "; see: crm survive";
     }
 
     Reply survive(Call call) throws InterruptedException {

@@ -16,6 +16,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reason;
 import org.quorate.state.Refusals;
 import org.quorate.state.Request;
@@ -101,6 +102,10 @@ final class ResourceStatusLines {
                 unknown.add(node.value());
             }
         });
+        var status = snapshot.state().resource(id);
+        status.owners().stream().map(PossibleOwner::node).distinct()
+                .filter(node -> !status.nodes().containsKey(node))
+                .forEach(node -> unknown.add(node.value()));
         var blocked = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE).blocked();
         var warned = snapshot.warnings(id, running);
         if (blocked.isEmpty() && warned.isEmpty()) {

@@ -56,9 +56,10 @@ final class Routes {
 
     private void addReading(InstantSource clock, Waiting waiting, EditCalls edits) {
         var queries = new QueryCalls(control, clock, waiting.watch());
-        var outlook = new OutlookCalls(control, clock);
+        var outlooks = new Outlooks(control);
+        var outlook = new OutlookCalls(control, clock, outlooks);
         get("/v1/status", queries::status);
-        get("/v1/status/text", new StatusTextCall(control, clock, outlook)::answer);
+        get("/v1/status/text", new StatusTextCall(control, clock, outlooks)::answer);
         get("/v1/outlook", outlook::outlook);
         get("/v1/survive", outlook::survive);
         get("/v1/metrics", queries::metrics);

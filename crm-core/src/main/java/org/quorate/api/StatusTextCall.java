@@ -11,7 +11,7 @@ import org.quorate.state.Access.Right;
 import org.quorate.status.Assessment;
 
 /** Prints {@code crm status} for the launcher, which then needs no JVM. */
-record StatusTextCall(ClusterControl control, InstantSource clock, OutlookCalls outlook) {
+record StatusTextCall(ClusterControl control, InstantSource clock, Outlooks outlooks) {
 
     /** The exit code of {@code crm} without quorum. */
     private static final int NO_QUORUM = 3;
@@ -23,12 +23,13 @@ record StatusTextCall(ClusterControl control, InstantSource clock, OutlookCalls 
         var whole = StatusMaking.of(control, clock.instant());
         var status = call.caller().has(Right.ADMIN) ? whole : Masking.of(whole);
         var sections = new StatusSections(status, viewport.paint());
+        var outlook = outlooks.of(status);
         int exit = status.quorum().isQuorate() ? 0 : NO_QUORUM;
         return switch (call.query("form").orElse("page")) {
-            case "page" -> reply(exit, new StatusView(viewport).render(status, Set.of(), outlook.of(status)));
-            case "simple" -> reply(exit, sections.oneLine());
+            case "page" -> reply(exit, new StatusView(viewport).render(status, Set.of(), outlook));
+            case "simple" -> reply(exit, sections.oneLine(outlook));
             case "nagios" -> {
-                var assessment = Assessment.of(status);
+                var assessment = Assessment.of(status, outlook);
                 yield reply(assessment.level().code(), sections.nagios(assessment));
             }
             default -> throw new CodecException("should be page, simple or nagios", "query form");

@@ -8,7 +8,8 @@ public final class OutlookJson {
     private OutlookJson() {}
 
     public static Json.Obj json(Outlook outlook) {
-        var fields = Json.object().putUnlessEmpty("oneMoreLoss", outlook.oneMoreLoss());
+        var fields = Json.object().putUnlessEmpty("oneMoreLoss", outlook.oneMoreLoss())
+                .putUnlessEmpty("exposed", Json.texts(outlook.exposed()));
         outlook.lastFailover().ifPresent(last -> fields.put("lastFailover",
                 Json.object().put("incident", last.incident()).put("at", last.at().toString())
                         .put("cause", last.cause()).put("outage", last.outage().toMillis() + "ms").done()));
@@ -16,8 +17,9 @@ public final class OutlookJson {
     }
 
     public static Outlook outlook(JsonAt json) {
-        return new Outlook(json.text("oneMoreLoss", ""), json.maybe("lastFailover")
+        var lastFailover = json.maybe("lastFailover")
                 .map(last -> new Outlook.LastFailover(last.whole("incident"), last.field("at").instant(),
-                        last.text("cause"), last.field("outage").duration())));
+                        last.text("cause"), last.field("outage").duration()));
+        return new Outlook(json.text("oneMoreLoss", ""), json.list("exposed", JsonAt::text), lastFailover);
     }
 }

@@ -192,13 +192,18 @@ public final class Quorated {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
             OrdinaryThreads.favour();
             HeapKeeper.start(daemon);
+            var mark = new RestartMark(settings.folders().run());
+            mark.clear();
             var why = daemon.await();
             if (!daemon.failure().isEmpty()) {
                 return refusedToServe(new Problem("", daemon.failure()));
             }
             log().info("quorated ends why=\"{}\"", why);
-            return why.equals(NodeEffect.Exit.FOR_RESTART.why())
-                    && "yes".equals(System.getenv("QUORATE_SUPERVISED")) ? START_AGAIN : 0;
+            if (!why.equals(NodeEffect.Exit.FOR_RESTART.why())) {
+                return 0;
+            }
+            mark.set();
+            return "yes".equals(System.getenv("QUORATE_SUPERVISED")) ? START_AGAIN : 0;
         } catch (LogStartFailed e) {
             return refusedToServe(problem(e));
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.membership.NodeName;
@@ -49,16 +50,25 @@ public final class Inquiries {
     public SortedMap<NodeName, List<AgentCall>> of(List<Resource.Primitive> primitives) {
         var calls = new TreeMap<NodeName, List<AgentCall>>();
         for (var primitive : primitives) {
-            var companions = companions(primitive.id());
-            var locations = configuration.constraints().stream().filter(Constraint.Location.class::isInstance)
-                    .map(Constraint.Location.class::cast)
-                    .filter(location -> location.extras().attribute("role").isEmpty()
-                            && companions.contains(configuration.topOf(location.resource())))
-                    .toList();
-            nodes.stream().filter(node -> isAllowed(locations, node)).forEach(node -> call(primitive, node)
+            allowed(primitive.id()).forEach(node -> call(primitive, node)
                     .ifPresent(call -> calls.computeIfAbsent(node.node(), _ -> new ArrayList<>()).add(call)));
         }
         return calls;
+    }
+
+    /** Whether the configuration lets the resource run on no other node than this. */
+    public boolean confines(ResourceId id, NodeName node) {
+        return allowed(id).allMatch(each -> each.node().equals(node));
+    }
+
+    private Stream<NodeFacts> allowed(ResourceId id) {
+        var companions = companions(id);
+        var locations = configuration.constraints().stream().filter(Constraint.Location.class::isInstance)
+                .map(Constraint.Location.class::cast)
+                .filter(location -> location.extras().attribute("role").isEmpty()
+                        && companions.contains(configuration.topOf(location.resource())))
+                .toList();
+        return nodes.stream().filter(node -> isAllowed(locations, node));
     }
 
     /** Whether the resource starts after another one, which may provide what it needs on the node. */

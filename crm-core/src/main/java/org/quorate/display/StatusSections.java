@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.quorate.model.Printable;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
+import org.quorate.status.Outlook;
 import org.quorate.status.ResourceLine;
 
 /** The optional sections of the status page, as in crmsh. Each begins with an empty line and a title. */
@@ -70,8 +71,8 @@ public record StatusSections(ClusterStatus status, Paint paint) {
     }
 
     /** One line for a monitoring system, like {@code crm_mon -s}. */
-    public String oneLine() {
-        var troubles = troubles(status);
+    public String oneLine(Outlook outlook) {
+        var troubles = Assessment.faults(status, outlook);
         return Printable.line((troubles.isEmpty()
                 ? "CLUSTER OK: "
                 : "CLUSTER WARN: " + String.join("; ", troubles) + "; ")
@@ -95,17 +96,5 @@ public record StatusSections(ClusterStatus status, Paint paint) {
         return status.votes() + " of " + status.nodes().size() + " nodes online, "
                 + active(status.primitives()) + " of " + status.primitives().size()
                 + " resources active";
-    }
-
-    /** What {@code simple} and {@code cluster health} count as a problem. */
-    public static List<String> troubles(ClusterStatus status) {
-        var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
-        Assessment.logTrouble(status).ifPresent(found::add);
-        status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));
-        Assessment.offline(status).forEach(node -> found.add("node " + node + " is offline"));
-        status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
-                .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
-        Assessment.unpromoted(status).forEach(id -> found.add(id + " has no promoted instance"));
-        return found;
     }
 }

@@ -53,12 +53,12 @@ public final class StatusView {
 
     /** What a tired person needs first. */
     private void verdict(ClusterStatus status, Outlook outlook) {
-        var assessment = Assessment.of(status);
-        var oneMore = outlook.oneMoreLoss();
+        var assessment = Assessment.of(status, outlook);
+        var oneMore = outlook.exposed().isEmpty() ? outlook.oneMoreLoss() : "See: crm survive";
         if (assessment.level() == Assessment.Level.OK) {
             page.wrapped("", ("Healthy. " + oneMore).strip(),
                     oneMore.startsWith("The loss") ? Tone.WARNING : Tone.GOOD);
-        } else if (status.quorum().isQuorate()) {
+        } else if (status.quorum().isQuorate() || Assessment.awaitsDaemon(status)) {
             var tone = assessment.level() == Assessment.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
             page.wrapped(assessment.level() + ": ", assessment.summary() + ". " + oneMore, tone);
         }

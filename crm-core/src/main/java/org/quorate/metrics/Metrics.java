@@ -12,6 +12,7 @@ import org.quorate.state.Progress;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.GuardianTiming;
+import org.quorate.status.Outlook;
 
 /**
  * All that a node tells Prometheus.
@@ -19,8 +20,8 @@ import org.quorate.status.GuardianTiming;
  * @param state the one that the status shows
  * @param certificate this node's; empty with {@code security=insecure}
  */
-public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeats, Failovers.Tally failovers,
-        Optional<Validity> certificate, Optional<GuardianTiming> guardian) {
+public record Metrics(ClusterStatus status, Outlook outlook, ClusterState state, Vitals heartbeats,
+        Failovers.Tally failovers, Optional<Validity> certificate, Optional<GuardianTiming> guardian) {
 
     /** When a certificate begins and ends. */
     public record Validity(Instant from, Instant until) {}
@@ -37,7 +38,7 @@ public record Metrics(ClusterStatus status, ClusterState state, Vitals heartbeat
                 .sample(1, "cluster", source.cluster(), "node", source.node(), "version", source.version());
         out.gauge("quorate_health",
                 "0 if all is well, 1 if degraded, 2 without quorum or with a service down")
-                .sample(Assessment.of(status).level().code());
+                .sample(Assessment.of(status, outlook).level().code());
         out.gauge("quorate_settled", "Whether the cluster has nothing left to do")
                 .sample(Exposition.bit(status.transition().isSettled()));
         out.gauge("quorate_configuration_version", "The number of the last commit")

@@ -56,8 +56,11 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
                 raised.add(name);
             }
         });
+        if (told.contains(QUORUM) && !status.quorum().isQuorate()) {
+            raised.add(QUORUM);
+        }
         new TreeSet<>(told).stream().filter(
-                name -> !troubles.containsKey(name) && (name.equals(QUORUM) || tellsOfResources(status)))
+                name -> !raised.contains(name) && (name.equals(QUORUM) || tellsOfResources(status)))
                 .forEach(name -> events.add(event(status, name, "0", name.equals(QUORUM)
                         ? "quorum is back"
                         : "no longer blocked")));
@@ -66,7 +69,8 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
 
     private static SortedMap<String, String> troubles(ClusterStatus status) {
         var troubles = new TreeMap<String, String>();
-        if (!status.quorum().isQuorate() && status.node(status.source().node())
+        if (!status.quorum().isQuorate() && !Assessment.awaitsDaemon(status) && status
+                .node(status.source().node())
                 .filter(self -> self.is(NodeStatus.Presence.LEAVING)).isEmpty()) {
             troubles.put(QUORUM,
                     "quorum is lost; not heard: " + Assessment.offline(status).stream()

@@ -1,5 +1,6 @@
 package org.quorate.status;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.quorate.model.Role;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
 
 /**
  * How the cluster is, in one word and its reasons.
@@ -18,6 +22,9 @@ public record Assessment(Level level, List<String> problems) {
 
     /** How the note of a node begins whose replica is closed. Its status is then no proof of health. */
     public static final String UNWRITABLE_LOG = "this node cannot write its log";
+
+    /** A node that has joined gets its lease within this time. */
+    private static final Duration FIRST_LEASE = Duration.ofSeconds(3);
 
     /** How bad it is. */
     public enum Level {
@@ -39,17 +46,24 @@ public record Assessment(Level level, List<String> problems) {
         }
     }
 
+    /** Without regard to what one more loss would do. */
     public static Assessment of(ClusterStatus status) {
+        return of(status, Outlook.NONE);
+    }
+
+    public static Assessment of(ClusterStatus status, Outlook outlook) {
         var critical = new ArrayList<String>();
         var degraded = new ArrayList<String>();
-        if (!status.quorum().isQuorate()) {
+        if (awaitsDaemon(status)) {
+            degraded.add("no quorum while a daemon starts");
+        } else if (!status.quorum().isQuorate()) {
             critical.add("no quorum");
         }
         logTrouble(status).ifPresent(degraded::add);
         status.touch().lapses()
                 .forEach(lapse -> (lapse.isCritical() ? critical : degraded).add(lapse.text()));
         offline(status).stream().filter(node -> !status.touch().silences(node))
-                .forEach(node -> degraded.add("node " + node + " is offline"));
+                .forEach(node -> degraded.add("node " + node + absence(status, node)));
         for (var node : status.nodes()) {
             if (node.isUp() && (node.isStandby() || node.isInMaintenance())) {
                 degraded.add(
@@ -63,19 +77,60 @@ public record Assessment(Level level, List<String> problems) {
             assess(status, resource, critical, degraded);
         }
         unpromoted(status).forEach(id -> critical.add(id + " has no promoted instance"));
+        degraded.addAll(outlook.exposed());
         var level = !critical.isEmpty() ? Level.CRITICAL : degraded.isEmpty() ? Level.OK : Level.DEGRADED;
         critical.addAll(degraded);
         return new Assessment(level, List.copyOf(critical));
     }
 
+    /**
+     * The problems for which {@code status simple} warns and {@code cluster health} fails, with advice. They
+     * leave out what is over or was asked for, such as a counted failure or a standby.
+     */
+    public static List<String> faults(ClusterStatus status, Outlook outlook) {
+        var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
+        logTrouble(status).ifPresent(found::add);
+        status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));
+        offline(status).forEach(node -> found.add("node " + node + absence(status, node)));
+        status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
+                .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
+        unpromoted(status).forEach(id -> found.add(id + " has no promoted instance"));
+        outlook.exposed().forEach(loss -> found.add(loss + " (see: crm survive)"));
+        return found;
+    }
+
+    /** Whether the quorum lacks only a daemon that restarts as planned, or has just joined. */
+    public static boolean awaitsDaemon(ClusterStatus status) {
+        Predicate<NodeLine> isStarting = node -> node.life().flatMap(NodeLine.Life::since)
+                .map(since -> Duration.between(since, status.source().at()).abs())
+                .filter(age -> node.is(NodeStatus.Presence.RESTARTING)
+                        ? age.compareTo(Command.NodeRestarting.WINDOW) < 0
+                        : node.isUp() && age.compareTo(FIRST_LEASE) < 0)
+                .isPresent();
+        return !status.quorum().isQuorate() && status.nodes().stream().anyMatch(isStarting) && status.nodes()
+                .stream().filter(isStarting.or(NodeLine::isUp)).count() >= status.quorum().majority();
+    }
+
+    private static String absence(ClusterStatus status, String node) {
+        return status.node(node).filter(line -> line.is(NodeStatus.Presence.RESTARTING)).isPresent()
+                ? " restarts its daemon"
+                : " is offline";
+    }
+
+    /** A new daemon asks the agents what its predecessor has left running. */
+    private static boolean isBeingProbed(ClusterStatus status, ResourceLine resource) {
+        return resource.troubles().unknownOn().stream().flatMap(node -> status.node(node).stream())
+                .anyMatch(NodeLine::isUp) && !status.transition().isSettled();
+    }
+
     /** Present if the node that tells this status cannot write its log. */
-    public static Optional<String> logTrouble(ClusterStatus status) {
+    private static Optional<String> logTrouble(ClusterStatus status) {
         return Optional.of(UNWRITABLE_LOG)
                 .filter(words -> status.remarks().notes().stream().anyMatch(note -> note.startsWith(words)));
     }
 
     /** The voters that are not up. */
-    public static List<String> offline(ClusterStatus status) {
+    static List<String> offline(ClusterStatus status) {
         var quorum = status.quorum();
         return status.nodes().stream()
                 .filter(node -> !node.isUp()
@@ -88,6 +143,8 @@ public record Assessment(Level level, List<String> problems) {
         var id = resource.id();
         if (resource.shape() instanceof ResourceLine.Orphan && resource.running().isEmpty()) {
             degraded.add(id + " is deleted, but may still run");
+        } else if (!resource.isSound() && !resource.isFailing() && isBeingProbed(status, resource)) {
+            degraded.add(id + " is being probed");
         } else if (!resource.isSound()) {
             boolean serves = resource.running().stream()
                     .anyMatch(place -> place.health() == ResourceLine.Health.SOUND);
@@ -110,7 +167,7 @@ public record Assessment(Level level, List<String> problems) {
     }
 
     /** The promotable clones that run and serve nobody. */
-    public static List<String> unpromoted(ClusterStatus status) {
+    private static List<String> unpromoted(ClusterStatus status) {
         var waiting = new TreeSet<String>();
         var served = new HashSet<String>();
         var containers = new HashMap<String, String>();
@@ -126,7 +183,7 @@ public record Assessment(Level level, List<String> problems) {
                     && !Set.of(Role.UNPROMOTED, Role.STOPPED)
                             .contains(Role.parse(primitive.targetRole()).orElse(Role.STARTED));
             for (var place : resource.running()) {
-                if (place.role() == Role.PROMOTED) {
+                if (place.role() == Role.PROMOTED || isBeingProbed(status, resource)) {
                     served.add(clone);
                 } else if (place.role() == Role.UNPROMOTED && mayBePromoted) {
                     waiting.add(clone);

@@ -2,17 +2,19 @@ package org.quorate.status;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * What one more loss would do, and what the last one did.
  *
  * @param oneMoreLoss a sentence; empty while the cluster is busy
+ * @param exposed one phrase for each node whose loss would leave a service down that may run elsewhere
  */
-public record Outlook(String oneMoreLoss, Optional<LastFailover> lastFailover) {
+public record Outlook(String oneMoreLoss, List<String> exposed, Optional<LastFailover> lastFailover) {
 
     /** For the past, and from an older daemon. */
-    public static final Outlook NONE = new Outlook("", Optional.empty());
+    public static final Outlook NONE = new Outlook("", List.of(), Optional.empty());
 
     /** The newest incident that interrupted a service. */
     public record LastFailover(long incident, Instant at, String cause, Duration outage) {}

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
 import org.quorate.display.Paint;
-import org.quorate.display.StatusSections;
 import org.quorate.display.StatusView;
 import org.quorate.display.Viewport;
 import org.quorate.membership.HostPort;
@@ -35,6 +34,7 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.status.LapseAlarm;
 import org.quorate.status.LapseTally;
 import org.quorate.status.Look;
+import org.quorate.status.Outlook;
 import org.quorate.status.Touch;
 
 /** What n1 says when its heartbeats and connections know more than its log. */
@@ -91,7 +91,7 @@ class LapsesTest {
 
         assertThat(after(1)).isEqualTo(new Assessment(Level.CRITICAL, List.of("node n1 knows no DC")));
         assertThat(status().transition().isSettled()).isFalse();
-        assertThat(StatusSections.troubles(status())).singleElement().asString().contains("TCP port");
+        assertThat(Assessment.faults(status(), Outlook.NONE)).singleElement().asString().contains("TCP port");
 
         hasDc = true;
         assertThat(after(0).level()).isEqualTo(Level.OK);
@@ -190,5 +190,18 @@ class LapsesTest {
 
         assertThat(page()).contains("not joined yet", "loopback address 127.0.1.1", "/etc/hosts")
                 .doesNotContain("0 of 0", "last known");
+    }
+
+    @Test
+    void aPairWithoutQuorumIsCriticalOnlyWhenItsRestartIsLate() {
+        control.change(state -> state.with(N2, Objects.requireNonNull(state.nodes().get(N2))
+                .withPresence(NodeStatus.Presence.RESTARTING, Instant.EPOCH, 1)));
+        control.loseQuorum();
+
+        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(59))))
+                .isEqualTo(new Assessment(Level.DEGRADED,
+                        List.of("no quorum while a daemon starts", "node n2 restarts its daemon")));
+        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))).level())
+                .isEqualTo(Level.CRITICAL);
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.status.Alarms;
+import org.quorate.status.Assessment;
 import org.quorate.status.LapseAlarm;
 
 /** Sends the alerts of one daemon: for log entries, and for what it sees in the status. Thread-safe. */
@@ -79,6 +80,7 @@ public final class Alerts implements AutoCloseable {
             var alarms = Alarms.NONE;
             var lapses = LapseAlarm.NONE;
             while (!closing) {
+                boolean awaitsDaemon = false;
                 long revision = control.view().revision();
                 if (Alert.of(control.state().configuration()).isEmpty()) {
                     alarms = Alarms.NONE;
@@ -87,11 +89,12 @@ public final class Alerts implements AutoCloseable {
                     var status = StatusMaking.of(control, Instant.now());
                     lapses.event(status).ifPresent(event -> tell(control.state(), event));
                     lapses = lapses.after(status);
+                    awaitsDaemon = Assessment.awaitsDaemon(status);
                     var step = alarms.step(status, Instant.EPOCH.plusNanos(System.nanoTime()));
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));
                 }
-                if (!alarms.isWaiting()) {
+                if (!alarms.isWaiting() && !awaitsDaemon) {
                     control.changed(revision, IDLE).toCompletableFuture().join();
                 }
                 LockSupport.parkNanos(REST.toNanos());

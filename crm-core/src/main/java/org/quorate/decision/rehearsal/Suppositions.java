@@ -1,6 +1,5 @@
 package org.quorate.decision.rehearsal;
 
-import org.quorate.state.MonitorFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -8,13 +7,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
+import org.quorate.model.AgentName;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
 import org.quorate.model.Tickets;
 import org.quorate.policy.play.WhatIf;
+import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.FeatureLevel;
+import org.quorate.state.MonitorFailure;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 import org.quorate.state.Voter;
@@ -23,6 +26,9 @@ import org.quorate.state.Voter;
 public final class Suppositions {
 
     private static final Origin NOBODY = new Origin("", "", "");
+
+    /** It gives a replica a promotion score only once no node has one. */
+    private static final AgentName SCORES_LATE = AgentName.ocf("heartbeat", "mariadb");
 
     private final Rehearsal rehearsal;
     private final Minority minority;
@@ -79,6 +85,18 @@ public final class Suppositions {
     /** A key that no earlier command has. */
     private String key() {
         return "supposed " + rehearsal.state().position().index();
+    }
+
+    /** Makes the replicas eligible that their agent would choose from after the loss of their primary. */
+    void scoreReplicas() {
+        var state = rehearsal.state();
+        state.configuration().primitives().stream().filter(one -> one.agent().equals(SCORES_LATE))
+                .forEach(one -> state.resource(one.id()).nodes().forEach((node, known) -> {
+                    if (known.activity().equals(new Activity.Active(Role.UNPROMOTED))) {
+                        rehearsal.apply(new Command.SetAttributes(key(), node,
+                                new TreeMap<>(Map.of("master-" + one.id(), "1")), rehearsal.now()));
+                    }
+                }));
     }
 
     /** Changes the configuration. */

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.decision.Explain;
 import org.quorate.decision.Explanation;
+import org.quorate.decision.Inquiries;
 import org.quorate.decision.Scheduler;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.decision.fencing.Truce;
@@ -139,16 +142,44 @@ public final class Survival {
                 .orElse("the other node cannot be fenced");
     }
 
-    private List<Fate> play(Damage damage) {
-        var rehearsal = new Rehearsal(state, now, List.of());
+    /**
+     * For each node, the services that its loss would leave down although they may run elsewhere. It asks for
+     * no reasons, because each would cost a decision.
+     */
+    public SortedMap<NodeName, List<ResourceId>> exposed() {
+        var places = new Inquiries(state, state.configuration(), now);
+        var exposed = new TreeMap<NodeName, List<ResourceId>>();
+        for (var node : members()) {
+            var damage = damage(List.of(new Loss.Node(node)));
+            var fates = played.get(damage);
+            if (fates == null) {
+                var rehearsal = new Rehearsal(state, now, List.of());
+                suppose(damage, rehearsal);
+                fates = Fate.of(state, rehearsal, List.of(), _ -> "");
+            }
+            exposed.put(node, fates.stream().filter(Fate::isDown).map(Fate::service)
+                    .filter(service -> !places.confines(service, node)).toList());
+        }
+        exposed.values().removeIf(List::isEmpty);
+        return exposed;
+    }
+
+    private Suppositions suppose(Damage damage, Rehearsal rehearsal) {
         damage.devices().forEach(rehearsal::breakDevice);
         var suppositions = new Suppositions(rehearsal, atSetUp);
+        suppositions.scoreReplicas();
         var changes = new ArrayList<WhatIf>(
                 damage.lost().stream().map(node -> new WhatIf.NodeLost(node.value())).toList());
         if (damage.isSplit()) {
             changes.add(new WhatIf.Quorum(WhatIf.Quorum.State.LOST));
         }
         suppositions.play(changes);
+        return suppositions;
+    }
+
+    private List<Fate> play(Damage damage) {
+        var rehearsal = new Rehearsal(state, now, List.of());
+        var suppositions = suppose(damage, rehearsal);
         var timeline = new Timeline(state, recorded).of(rehearsal,
                 Owners.timings(state.configuration()).failureDetection().plus(reaction),
                 work -> takeoverWait(work, damage.lost()));

@@ -33,11 +33,11 @@ function verdict() {
   if (!status) {
     return;
   }
-  const level = !status.quorum.quorate ? 'critical' : outlook ? outlook.level : 'ok';
-  const title = !status.quorum.quorate ? 'No quorum' : { ok: 'Healthy', degraded: 'Degraded' }[level] || 'Critical';
+  const level = !status.quorum.quorate ? 'critical' : outlook ? outlook.level : 'unknown';
+  const title = !status.quorum.quorate ? 'No quorum' : { ok: 'Healthy', degraded: 'Degraded', unknown: 'No verdict yet' }[level] || 'Critical';
   const last = outlook && outlook.lastFailover;
   document.title = `${title} · ${status.cluster}`;
-  byId('verdict').className = { ok: 'good', degraded: 'warn' }[level] || 'bad';
+  byId('verdict').className = { ok: 'good', degraded: 'warn', unknown: 'warn' }[level] || 'bad';
   show(byId('verdict'), html('div', html('h2', title),
     !status.quorum.quorate && html('p', `${status.node} reaches no majority. Nothing can be decided or changed, and other nodes are shown as last known.`),
     outlook && status.quorum.quorate && html('p', outlook.problems.slice(0, 5).join(' · ')),

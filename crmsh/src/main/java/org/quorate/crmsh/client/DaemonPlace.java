@@ -3,12 +3,15 @@ package org.quorate.crmsh.client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
 import org.quorate.codec.SettingValue;
+import org.quorate.state.Command;
 
 /**
  * The socket and log paths of the local daemon.
@@ -56,6 +59,13 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
     /** Whether the machine has no settings, and nothing has named a daemon in another place. */
     public boolean isInNoCluster() {
         return settings.equals(SETTINGS) && socket.equals(Path.of(RUN, SOCKET)) && Files.notExists(settings);
+    }
+
+    /** Whether the daemon has ended for a planned restart, and its successor is not late yet. */
+    public boolean isRestarting() {
+        var since = Instant.ofEpochMilli(run().resolve("restarting").toFile().lastModified());
+        return remote.isEmpty()
+                && Duration.between(since, Instant.now()).abs().compareTo(Command.NodeRestarting.WINDOW) < 0;
     }
 
     /** The daemon's run folder. */

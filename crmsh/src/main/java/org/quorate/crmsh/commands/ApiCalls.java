@@ -94,7 +94,11 @@ public final class ApiCalls implements AutoCloseable {
 
     /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
     CallResult tryAsk(String path, Json.Fields fields) {
-        var reply = client.post(path, fields.done(), ANSWER_LIMIT);
+        return tryAsk(path, fields, ANSWER_LIMIT);
+    }
+
+    CallResult tryAsk(String path, Json.Fields fields, Duration limit) {
+        var reply = client.post(path, fields.done(), limit);
         if (reply instanceof CallResult.Interrupted) {
             throw Refusal.because("cancelled; nothing changed");
         }

@@ -4,14 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
+import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusFailures;
-import org.quorate.display.StatusSections;
 import org.quorate.model.AgentName;
+import org.quorate.model.EnumWords;
 import org.quorate.model.FencingProof;
+import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
@@ -19,9 +22,15 @@ import org.quorate.status.ResourceLine;
 /** {@code cluster health}: reports current problems, and risks to surviving the next failure. */
 final class ClusterHealth {
 
-    private static final Duration MACHINES_LIMIT = Duration.ofSeconds(30);
+    /** For all calls together. With the shell's start, the command answers within 10 s. */
+    private static final Duration LIMIT = Duration.ofSeconds(8);
+    private static final Duration SHORTEST_CALL = Duration.ofMillis(200);
 
     private final Session session;
+    private final long deadline = System.nanoTime() + LIMIT.toNanos();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
 
     ClusterHealth(Session session) {
         this.session = session;
@@ -40,37 +49,65 @@ final class ClusterHealth {
             new SbdLevel(session).status(arguments);
             return;
         }
-        var status = session.clusterStatus();
-        var problems = StatusSections.troubles(status);
-        var proofs = fenceProofs(status);
-        var warnings = risks(status);
-        var verified = session.api().ask("/v1/verify",
-                Json.object().put("everywhere",
-                        status.quorum().isQuorate() && status.touch().mayAskOthers()));
-        verified.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
-                .forEach(each -> problems.add(each.toString()));
-        verified.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
-                .forEach(each -> warnings.add(each.toString()));
+        session.requireCluster();
+        var status = StatusJson.status(session.api().accept(session.api().tryGet("/v1/status", timeLeft())));
+        var outlook = StatusCommand.outlook(session, timeLeft());
+        problems.addAll(Assessment.faults(status, outlook));
+        warnings.addAll(risks(status));
         // An older daemon lacks this call.
-        var asked = session.api().tryGet("/v1/cluster/machines", MACHINES_LIMIT);
-        if (asked instanceof CallResult.Done(var machines)) {
-            ConfigurationJson.readProblems(machines.field("warnings"))
-                    .forEach(each -> warnings.add(each.toString()));
-        }
-        if (arguments.wantsJson()) {
-            session.say(Json.object().put("healthy", problems.isEmpty()).put("problems", Json.texts(problems))
-                    .put("warnings", Json.texts(warnings)).put("fencing", Json.texts(proofs)).done());
-        } else {
-            problems.forEach(text -> session.say("problem: " + text));
-            warnings.forEach(text -> session.say("warning: " + text));
-            proofs.forEach(text -> session.say("note: " + text));
-            session.say((problems.isEmpty() ? "healthy" : "NOT healthy")
-                    + " (checked: quorum, nodes, links, resources, configuration"
-                    + (asked instanceof CallResult.Done ? ", machines)" : "; NOT the machines)"));
-        }
+        take("machines", session.api().tryGet("/v1/cluster/machines", timeLeft()));
+        take("configuration", session.api().tryAsk("/v1/verify",
+                Json.object().put("everywhere", status.quorum().isQuorate() && status.touch().mayAskOthers()),
+                timeLeft()));
+        report(Assessment.of(status, outlook), fenceProofs(status), arguments);
         if (!problems.isEmpty()) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
         }
+    }
+
+    private Duration timeLeft() {
+        return Duration.ofNanos(Math.max(deadline - System.nanoTime(), SHORTEST_CALL.toNanos()));
+    }
+
+    private void take(String subject, CallResult reply) {
+        if (reply instanceof CallResult.Done(var found)) {
+            found.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
+                    .forEach(each -> problems.add(each.toString()));
+            found.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
+                    .forEach(each -> warnings.add(each.toString()));
+        } else {
+            unchecked.add(subject);
+        }
+    }
+
+    private void report(Assessment verdict, List<String> proofs, Arguments arguments) {
+        if (unchecked.contains("configuration")) {
+            warnings.add("the configuration was not checked in time; type: crm configure verify");
+        }
+        if (arguments.wantsJson()) {
+            session.say(Json.object().put("healthy", problems.isEmpty()).put("problems", Json.texts(problems))
+                    .put("warnings", Json.texts(warnings)).put("fencing", Json.texts(proofs))
+                    .put("level", EnumWords.word(verdict.level()))
+                    .putUnlessEmpty("unchecked", Json.texts(unchecked)).done());
+            return;
+        }
+        problems.forEach(text -> session.say("problem: " + text));
+        warnings.forEach(text -> session.say("warning: " + text));
+        proofs.forEach(text -> session.say("note: " + text));
+        var checked = Stream.of("quorum", "nodes", "links", "resources", "configuration", "machines")
+                .filter(subject -> !unchecked.contains(subject)).collect(Collectors.joining(", "));
+        session.say(lastWord(verdict) + " (checked: " + checked
+                + (unchecked.isEmpty() ? "" : "; NOT the " + String.join(" or the ", unchecked)) + ")");
+    }
+
+    private String lastWord(Assessment verdict) {
+        if (!problems.isEmpty()) {
+            return "NOT healthy";
+        }
+        if (verdict.level() != Assessment.Level.OK) {
+            return "degraded: " + verdict.summary();
+        }
+        return unchecked.contains("configuration") ? "no problem found" : "healthy";
     }
 
     /** Only a fencing proves that a device works, and with some agents not even that. */
@@ -82,7 +119,7 @@ final class ClusterHealth {
                         .isPresent())
                 .map(ResourceLine::id).toList();
         if (devices.isEmpty() || !(session.api().tryGet("/v1/history/fencings",
-                MACHINES_LIMIT) instanceof CallResult.Done(var reply))) {
+                timeLeft()) instanceof CallResult.Done(var reply))) {
             return List.of();
         }
         return devices.stream().map(id -> "fence device " + id + ": "

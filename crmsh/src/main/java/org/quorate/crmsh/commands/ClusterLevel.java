@@ -45,7 +45,8 @@ final class ClusterLevel implements Level {
                         Arity.ANY,
                         this::restart),
                 ShellCommand.of("status", "[--settings <file>]", Arity.of(0, 2), this::status).withJson(),
-                ShellCommand.of("health", "[sbd]", Arity.of(0, 2), new ClusterHealth(session)::run)
+                ShellCommand.of("health", "[sbd]", Arity.of(0, 2),
+                        words -> new ClusterHealth(session).run(words))
                         .withJson(),
                 ShellCommand
                         .of("wait", "[[--timeout] <time>] [--settings <file>]", Arity.of(0, 4),

@@ -256,10 +256,14 @@ public final class Session implements AutoCloseable {
 
     /** The daemon's reply as it came, for {@code --json}. */
     JsonAt clusterStatusJson() {
+        requireCluster();
+        return get("/v1/status");
+    }
+
+    void requireCluster() {
         if (cibFile.isPresent()) {
             throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());
         }
-        return get("/v1/status");
     }
 
     public ApiCalls api() {

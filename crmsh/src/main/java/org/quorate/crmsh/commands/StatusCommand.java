@@ -79,18 +79,24 @@ final class StatusCommand {
 
     /**
      * The exit code is Nagios': 0 for OK, 1 for WARNING, 2 for CRITICAL. A daemon that does not answer is
-     * critical.
+     * critical, unless it restarts as planned.
      */
     private void nagios() {
         var level = Assessment.Level.CRITICAL;
+        boolean wasRestarting = session.place().isRestarting();
         try {
             var status = session.clusterStatus();
-            var assessment = Assessment.of(status);
+            var assessment = Assessment.of(status, outlook(session, OUTLOOK));
             session.say(new StatusSections(status, new Paint(false)).nagios(assessment));
             level = assessment.level();
         } catch (Refusal refusal) {
-            session.say("QUORATE CRITICAL - "
-                    + String.valueOf(refusal.getMessage()).lines().findFirst().orElse("").replace('|', '/'));
+            if (wasRestarting || session.place().isRestarting()) {
+                session.say("QUORATE WARNING - this node restarts its daemon");
+                level = Assessment.Level.DEGRADED;
+            } else {
+                session.say("QUORATE CRITICAL - " + String.valueOf(refusal.getMessage()).lines().findFirst()
+                        .orElse("").replace('|', '/'));
+            }
         }
         if (level != Assessment.Level.OK) {
             throw Refusal.alreadyPrinted(
@@ -98,8 +104,8 @@ final class StatusCommand {
         }
     }
 
-    private Outlook outlook() {
-        return session.api().tryGet("/v1/outlook", OUTLOOK) instanceof CallResult.Done(var outlook)
+    static Outlook outlook(Session session, Duration limit) {
+        return session.api().tryGet("/v1/outlook", limit) instanceof CallResult.Done(var outlook)
                 ? OutlookJson.outlook(outlook)
                 : Outlook.NONE;
     }
@@ -108,10 +114,10 @@ final class StatusCommand {
         var traits = session.screen().traits();
         var sections = new StatusSections(status, new Paint(traits.hasColours()));
         if (forms.contains("simple") || forms.contains("quiet")) {
-            return sections.oneLine();
+            return sections.oneLine(outlook(session, OUTLOOK));
         }
         var lines = new ArrayList<>(
-                List.of(new StatusView(traits.viewport()).render(status, forms, outlook())));
+                List.of(new StatusView(traits.viewport()).render(status, forms, outlook(session, OUTLOOK))));
         boolean isFull = forms.contains("full") || forms.contains("verbose");
         if (isFull || forms.contains("detail")) {
             lines.addAll(sections.nodeAttributes());

@@ -1,0 +1,26 @@
+package org.quorate.daemon;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The file by which {@code crm status nagios} knows that no daemon answers because of a planned restart. */
+record RestartMark(Path run) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestartMark.class);
+    private static final String NAME = "restarting";
+
+    void set() {
+        try {
+            Files.writeString(run.resolve(NAME), "\n");
+        } catch (IOException e) {
+            LOG.info("the restart is not marked as planned: {}", e.toString());
+        }
+    }
+
+    void clear() {
+        var _ = run.resolve(NAME).toFile().delete();
+    }
+}
