@@ -19,7 +19,7 @@ blocked)
     summary="$resource is blocked: $description"
     [ "$code" != 0 ] || summary="$resource is $description"
     ;;
-fencing | lapse) summary=$description ;;
+fencing | lapse | incident) summary=$description ;;
 resource)
     summary="${CRM_alert_task:-} of $resource on $node: $description"
     if [ "$code" = "${CRM_alert_target_rc:-0}" ] && [ "${CRM_alert_status:-0}" = 0 ]; then
@@ -32,8 +32,10 @@ resource)
     ;;
 esac
 case $CRM_alert_kind:$code in
-quorum:[!0]* | blocked:[!0]* | fencing:[!0]* | lapse:2) severity=critical ;;
+quorum:[!0]* | blocked:[!0]* | fencing:[!0]* | lapse:2 | incident:2) severity=critical ;;
+incident:0) [ "${CRM_alert_task:-}" != drill ] || severity=info ;;
 esac
+[ -z "${CRM_alert_detail:-}" ] || severity=info
 summary=$(printf '%s' "${CRM_alert_cluster:+cluster $CRM_alert_cluster: }$summary" | tr '\000-\037\177' ' ')
 
 case ${level:-warning}:$severity in

@@ -28,13 +28,11 @@ public final class CommandCodec {
 
     /** The command with notes for the history, in fields that {@link #decode} does not read. */
     public static byte[] encode(Command command, EntryNotes notes) {
-        return object().putAll(json(command)).putUnlessEmpty("dc", notes.dc())
-                .putUnlessEmpty("author", notes.author())
-                .putUnlessEmpty("outputs", texts(notes.outputs())).done().bytes();
+        return object().putAll(json(command)).putAll(EntryNotesJson.json(notes)).done().bytes();
     }
 
     public static EntryNotes notes(JsonAt in) {
-        return new EntryNotes(in.text("dc", ""), in.texts("outputs"), in.text("author", ""));
+        return EntryNotesJson.notes(in);
     }
 
     /** Throws {@link CodecException} where the bytes are damaged or name an unknown command. */

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -272,7 +271,7 @@ final class Control implements ClusterControl {
             return CompletableFuture.completedFuture(
                     new Answer.Said(new Outcome.Refused(List.of(refusal.get())), state().position().index()));
         }
-        var entry = CommandCodec.encode(command, new EntryNotes("", Map.of(), author));
+        var entry = CommandCodec.encode(command, EntryNotes.NONE.by(author));
         return membership.log().submit(entry, limit).handle((submission, error) -> {
             if (error != null) {
                 return new Answer.Unsure(String.valueOf(error.getMessage()));

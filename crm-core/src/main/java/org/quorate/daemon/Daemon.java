@@ -176,7 +176,9 @@ final class Daemon implements AutoCloseable {
     }
 
     private void startThreads() {
-        listener.set(new Wired());
+        var wired = new Wired();
+        effects.log().joinWith(wired.router::timeAlone);
+        listener.set(wired);
         listener().changed();
         dc.follow(membership.log().leadership());
         membership.exchange().tell(() -> listener().changed());
@@ -325,7 +327,7 @@ final class Daemon implements AutoCloseable {
         private Set<Owner> watched = Set.of();
 
         private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
-                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects));
+                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects, alerts));
 
         /**
          * Called by the log's thread, and once by the starting thread. The two may race, so each call reads

@@ -2,13 +2,16 @@ package org.quorate.daemon;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
 import org.quorate.dc.DcEffect;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcEvent.Answer;
 import org.quorate.history.EntryNotes;
+import org.quorate.history.TimeAlone;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
@@ -39,6 +42,7 @@ final class LogEffects {
     private final JoinGate joinGate;
     private final Inbox inbox;
     private final FailureOutputs outputs;
+    private volatile Supplier<Optional<TimeAlone>> alone = Optional::empty;
 
     LogEffects(NodeName self, Membership membership, JoinGate joinGate, Inbox inbox, FailureOutputs outputs) {
         asDc = new EntryNotes(self.value(), Map.of());
@@ -46,6 +50,11 @@ final class LogEffects {
         this.joinGate = joinGate;
         this.inbox = inbox;
         this.outputs = outputs;
+    }
+
+    /** Sets what this node says of its time without a majority when it joins. */
+    void joinWith(Supplier<Optional<TimeAlone>> account) {
+        alone = account;
     }
 
     /** Runs on the DC's thread, as {@link #transfer} does. */
@@ -105,7 +114,9 @@ final class LogEffects {
     }
 
     private void offer(NodeEffect.Submit submit) {
-        var entry = CommandCodec.encode(submit.command(), outputs.notes(submit.command()));
+        var entry = CommandCodec.encode(submit.command(), submit.command() instanceof Command.NodeJoined
+                ? EntryNotes.NONE.after(alone.get())
+                : outputs.notes(submit.command()));
         membership.log().submit(entry, limit(submit.command()))
                 .whenComplete((submission, _) -> inbox
                         .accept(answered(submit, submission)));

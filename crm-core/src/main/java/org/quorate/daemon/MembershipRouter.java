@@ -1,15 +1,22 @@
 package org.quorate.daemon;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Optional;
+import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.dc.DcEvent;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.SilenceText;
+import org.quorate.history.TimeAlone;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Pairs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,10 +33,13 @@ final class MembershipRouter {
 
     /** Whether the lease was held at the last event. All events come from one thread. */
     private boolean isQuorate;
+    private Duration lastLease = Duration.ZERO;
+    /** The last renewal of the lease, before this node began to serve by itself. */
+    private volatile Optional<Instant> lastRenewal = Optional.empty();
 
     /** The parts that react to membership events. */
     record Receivers(Loop loop, DcLoop dc, Control control, VoterKeeper voterKeeper, PairKeeper pair,
-            Effects effects) {}
+            Effects effects, Alerts alerts) {}
 
     MembershipRouter(NodeName self, ReplicatedState replicated, HistoryStore history, Receivers to) {
         this.self = self;
@@ -39,14 +49,46 @@ final class MembershipRouter {
     }
 
     private void record(HistoryEvent.Kind kind, String text) {
-        history.recordLocal(HistoryEvent.of(replicated.current().position().index(), Instant.now(), kind,
-                "node " + self + text).on(self));
+        var event = HistoryEvent.of(replicated.current().position().index(), Instant.now(), kind,
+                "node " + self + text).on(self);
+        history.recordLocal(event);
+        to.alerts().happened(event);
+    }
+
+    /** Empty unless this node serves without a majority. Thread-safe. */
+    Optional<TimeAlone> timeAlone() {
+        var served = to.loop().served();
+        return lastRenewal.filter(_ -> !served.isEmpty()).map(since -> TimeAlone.of(since, served));
+    }
+
+    private void leaseEnded(Incarnation mine, String why) {
+        if (to.loop().isLeaving() || isPeerAwayAsPlanned()) {
+            LOG.debug("lease ended as planned incarnation={}", mine);
+        } else {
+            LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
+        }
+        if (to.loop().served().isEmpty()) {
+            lastRenewal = Optional.of(Instant.now().minus(lastLease));
+        }
+        isQuorate = false;
+        to.control().quorate(false);
+        to.pair().update();
+        record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
+    }
+
+    private boolean isPeerAwayAsPlanned() {
+        var state = replicated.current();
+        return Pairs.peer(state, self).map(peer -> state.nodes().get(peer))
+                .filter(peer -> peer.presence() == NodeStatus.Presence.RESTARTING
+                        || peer.presence() == NodeStatus.Presence.LEFT)
+                .isPresent();
     }
 
     void route(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 to.loop().offer(new NodeEvent.LeaseHeld(mine, until, lease));
+                lastLease = lease;
                 if (!isQuorate) {
                     isQuorate = true;
                     to.control().quorate(true);
@@ -55,14 +97,8 @@ final class MembershipRouter {
                 }
             }
             case MembershipEvent.LeaseEnded(var mine, var why) -> {
-                if (!to.loop().isLeaving()) {
-                    LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
-                }
                 to.loop().offer(new NodeEvent.LeaseEnded(mine, why));
-                isQuorate = false;
-                to.control().quorate(false);
-                to.pair().update();
-                record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
+                leaseEnded(mine, why);
             }
             case MembershipEvent.DeclaredLost(var mine) -> to.loop().offer(new NodeEvent.DeclaredLost(mine));
             case MembershipEvent.LeadershipChanged(var leadership) -> {

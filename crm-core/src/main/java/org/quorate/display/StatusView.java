@@ -10,7 +10,6 @@ import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.Outlook;
-import org.quorate.status.ResourceLine;
 import org.quorate.status.TransitionStatus;
 
 /** Renders the cluster status in at most 80 columns. Problems are highlighted; healthy parts are brief. */
@@ -96,9 +95,7 @@ public final class StatusView {
                 + paint.as(Tone.BAD, "NO QUORUM") + page.dot() + (nodes.size() - silent) + " of "
                 + nodes.size()
                 + " nodes heard", status);
-        var served = status.primitives().stream().filter(resource -> resource.running().stream()
-                .anyMatch(place -> !place.isLastKnown() && place.health() == ResourceLine.Health.SOUND))
-                .map(ResourceLine::id).toList();
+        var served = status.runningForCertain();
         if (status.quorum().isPair() && !served.isEmpty()) {
             page.add(page.cut("This node runs " + String.join(", ", served) + ".", page.width()));
         }

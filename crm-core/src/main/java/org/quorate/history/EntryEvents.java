@@ -92,8 +92,7 @@ public final class EntryEvents {
                     "attributes of " + set.node() + ": " + set.values().keySet() + by()).on(set.node()));
             case Command.ChangeAccess change ->
                 events.add(event(Kind.REQUEST, ActionWords.of(change.change()) + by()));
-            case Command.Drill drill ->
-                events.add(event(Kind.REQUEST, "drill: " + ActionWords.of(drill) + by()).on(drill.node()));
+            case Command.Drill drill -> events.add(DrillMark.request(entry, drill, by()));
             case Command.Forget forget -> forgotten(forget);
             case Command.MoveResource move -> request(move.resource(), "is to move to " + move.to());
             case Command.RestartResource restart -> request(restart.resource(), "is to be restarted");

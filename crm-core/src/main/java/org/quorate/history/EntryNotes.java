@@ -2,6 +2,7 @@ package org.quorate.history;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.state.ActionId;
 
@@ -12,8 +13,9 @@ import org.quorate.state.ActionId;
  * @param dc the DC, if it proposed the entry; else empty
  * @param outputs the last lines of the agents that failed, by {@link #key}
  * @param author who has asked for the entry, as in {@code ann on n1}; empty if no caller of the API has
+ * @param alone comes with the join of a node that has served without a majority
  */
-public record EntryNotes(String dc, Map<String, String> outputs, String author) {
+public record EntryNotes(String dc, Map<String, String> outputs, String author, Optional<TimeAlone> alone) {
 
     public static final EntryNotes NONE = new EntryNotes("", Map.of());
 
@@ -22,7 +24,15 @@ public record EntryNotes(String dc, Map<String, String> outputs, String author) 
     }
 
     public EntryNotes(String dc, Map<String, String> outputs) {
-        this(dc, outputs, "");
+        this(dc, outputs, "", Optional.empty());
+    }
+
+    public EntryNotes by(String caller) {
+        return new EntryNotes(dc, outputs, caller, alone);
+    }
+
+    public EntryNotes after(Optional<TimeAlone> time) {
+        return new EntryNotes(dc, outputs, author, time);
     }
 
     public static String key(ActionId action) {

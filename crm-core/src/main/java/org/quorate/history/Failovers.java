@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Counts the incidents that ended with a service on another node, as their events come. Not thread-safe. */
+/** Counts the incidents, other than drills, that ended with a service on another node. Not thread-safe. */
 public final class Failovers {
 
     private Tally closed = Tally.NONE;
@@ -21,14 +21,11 @@ public final class Failovers {
 
         Tally with(Incident incident) {
             var cause = incident.cause();
-            if (incident.outages().stream().noneMatch(
+            if (incident.isDrill() || incident.outages().stream().noneMatch(
                     one -> one.end() == Incident.End.RECOVERED && !one.node().equals(cause.node()))) {
                 return this;
             }
-            var failover = new Failover(incident.number(), cause.at(),
-                    cause.kind() == HistoryEvent.Kind.NODE_LOST
-                            ? cause.node() + " was lost"
-                            : cause.resource() + " failed on " + cause.node(),
+            var failover = new Failover(incident.number(), cause.at(), incident.headline(),
                     incident.outage());
             return new Tally(count + 1, outage.plus(failover.outage()),
                     last.filter(other -> other.number() > failover.number()).or(() -> Optional.of(failover)));

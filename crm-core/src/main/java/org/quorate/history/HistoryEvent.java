@@ -68,8 +68,10 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         DEVICE,
         /** How long a failure may have gone unnoticed: the monitor interval, or failure-detection. */
         UNNOTICED,
-        /** The start time of a gap. */
-        SINCE
+        /** The start time of a gap, or of a silence that the other node of a pair has reported. */
+        SINCE,
+        /** The kind of drill: on its request, and on the cause of its incident. */
+        DRILL
     }
 
     /** Creates an event without node, resource or transition. */
@@ -83,6 +85,10 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
 
     public HistoryEvent about(List<String> ids) {
         return new HistoryEvent(index, at, kind, node, ids, transition, text, facts);
+    }
+
+    HistoryEvent dated(Instant time) {
+        return new HistoryEvent(index, time, kind, node, resources, transition, text, facts);
     }
 
     public HistoryEvent in(long number) {

@@ -24,6 +24,21 @@ public record Incident(long number, List<HistoryEvent> timeline, int omitted, Li
         return timeline.getFirst();
     }
 
+    public boolean isDrill() {
+        return !cause().fact(HistoryEvent.Fact.DRILL).isEmpty();
+    }
+
+    /** What happened, in a few words. */
+    public String headline() {
+        var cause = cause();
+        if (cause.kind() == HistoryEvent.Kind.NODE_LOST) {
+            return cause.node() + " was lost";
+        }
+        return cause.resource().isEmpty()
+                ? "the fencing of " + cause.node() + " failed"
+                : cause.resource() + " failed on " + cause.node();
+    }
+
     /**
      * How long at least one resource did not serve, as far as the outages have ended. It includes the time in
      * which a lost node was silent before the cluster noticed.

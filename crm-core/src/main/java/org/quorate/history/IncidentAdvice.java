@@ -22,6 +22,11 @@ public final class IncidentAdvice {
     public static List<String> of(Incident incident) {
         var advice = new LinkedHashSet<String>();
         var cause = incident.cause();
+        if (incident.isDrill()
+                && incident.timeline().stream().skip(1).noneMatch(e -> e.kind() == Kind.FAILURE)
+                && incident.outages().stream().allMatch(outage -> outage.end() == Incident.End.RECOVERED)) {
+            return List.of("Nothing: this was a drill. Its own report has the outage that clients saw.");
+        }
         if (cause.kind() == Kind.NODE_LOST) {
             advice.add("Check the power, network and load of " + cause.node()
                     + ". Once it is back, read its log: crm history log " + cause.node()

@@ -28,8 +28,9 @@ public final class Incidents {
 
     private final Consumer<Incident> reader;
     private final List<OpenIncident> open = new ArrayList<>();
-    /** The incidents that have ended and may go on, by resource; at most {@link #MOST_OPEN}. */
+    /** The incidents that have ended and may go on, by resource; a lost node has the empty name. */
     private final SequencedMap<String, OpenIncident> recent = new LinkedHashMap<>();
+    private final DrillMark drill = new DrillMark();
     private long newest;
     /** This node's last loss of quorum, until the log moves again. */
     private Optional<HistoryEvent> quorumLost = Optional.empty();
@@ -69,6 +70,7 @@ public final class Incidents {
 
     void take(HistoryEvent event) {
         followQuorum(event);
+        drill.take(event);
         boolean isTaken = false;
         for (var each = open.iterator(); each.hasNext();) {
             var incident = each.next();
@@ -83,23 +85,36 @@ public final class Incidents {
                 && (recent.size() > MOST_OPEN || !recent.firstEntry().getValue().isRecentAt(event))) {
             recent.pollFirstEntry().getValue().close(reader);
         }
-        if (event.kind() == Kind.NODE_LOST || (event.kind() == Kind.FAILURE && !isTaken)) {
-            open.add(opened(event));
+        if (event.kind() == Kind.NODE_LOST) {
+            lost(drill.marked(event));
+        } else if (event.kind() == Kind.FAILURE && !isTaken) {
+            open.add(opened(drill.marked(event)));
         } else if (event.kind() == Kind.CONFIGURATION) {
             lastCommit = Optional.of(event);
         }
     }
 
+    private void lost(HistoryEvent loss) {
+        var last = recent.get("");
+        if (last != null && last.absorbs(loss)) {
+            open.add(last);
+            recent.remove("");
+        } else if (open.stream().noneMatch(incident -> incident.absorbs(loss))) {
+            open.add(opened(loss));
+        }
+    }
+
     private void ended(OpenIncident incident) {
-        var closed = incident.resource().isEmpty() ? incident : recent.put(incident.resource(), incident);
+        var closed = recent.put(incident.resource(), incident);
         if (closed != null) {
             closed.close(reader);
         }
     }
 
     private OpenIncident opened(HistoryEvent cause) {
-        var last = recent.remove(cause.resource());
-        if (last != null && !last.isRecentAt(cause)) {
+        boolean isOfResource = cause.kind() == Kind.FAILURE && !cause.resource().isEmpty();
+        var last = isOfResource ? recent.remove(cause.resource()) : null;
+        if (last != null && (!last.isRecentAt(cause) || last.isDrill())) {
             last.close(reader);
             last = null;
         }
@@ -108,7 +123,8 @@ public final class Incidents {
         }
         // One entry can report several failures.
         newest = Math.max(newest + 1, cause.index());
-        var incident = new OpenIncident(newest, cause.with(HistoryEvent.Fact.VERSION, suspect(cause)));
+        var incident = new OpenIncident(newest,
+                cause.with(HistoryEvent.Fact.VERSION, isOfResource ? suspect(cause) : ""));
         standstill.filter(one -> cause.kind() == Kind.NODE_LOST
                 && cause.at().isBefore(one.end().plus(AFTERMATH))).map(Standstill::loss)
                 .ifPresent(incident::follows);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class OpenIncident {
     private final long number;
     private final HistoryEvent cause;
     private final List<HistoryEvent> timeline = new ArrayList<>();
+    private final PairAccounts accounts;
     private final List<Outage> outages = new ArrayList<>();
     /** The resources whose recovery is under way. */
     private final Set<String> recovering = new HashSet<>();
@@ -53,7 +55,8 @@ final class OpenIncident {
         this.number = number;
         this.cause = cause;
         timeline.add(cause);
-        absent = cause.resource().isEmpty() ? cause.node() : "";
+        accounts = new PairAccounts(cause);
+        absent = resource().isEmpty() ? cause.node() : "";
         if (absent.isEmpty()) {
             recovering.add(cause.resource());
         }
@@ -61,7 +64,20 @@ final class OpenIncident {
 
     /** The failed resource; empty for a lost node. */
     String resource() {
-        return cause.resource();
+        return cause.kind() == Kind.NODE_LOST ? "" : cause.resource();
+    }
+
+    /** Takes a second report of its own loss, and says whether that is one. */
+    boolean absorbs(HistoryEvent loss) {
+        boolean isSame = !isCutOff && accounts.takes(loss);
+        if (isSame && !timeline.getLast().equals(loss)) {
+            add(loss);
+        }
+        return isSame;
+    }
+
+    boolean isDrill() {
+        return !cause.fact(Fact.DRILL).isEmpty();
     }
 
     long number() {
@@ -154,22 +170,24 @@ final class OpenIncident {
                 }
             }
             case DOWN -> {
-                if (recovering.contains(resource)
-                        || (cause.kind() == Kind.NODE_LOST && event.index() == cause.index())) {
+                if (recovering.contains(resource) || accounts.isFromALoss(event)) {
                     recovering.add(resource);
                     downSince.putIfAbsent(resource, event.at());
                 }
             }
             case RESULT -> {
-                if (quorumLost != null && downSince.containsKey(resource)
-                        && event.fact(Fact.OPERATION).equals("start")) {
-                    downSince.put(resource, quorumLost.at());
+                if (downSince.containsKey(resource) && event.fact(Fact.OPERATION).equals("start")) {
+                    accounts.silentSince().or(() -> Optional.ofNullable(quorumLost).map(HistoryEvent::at))
+                            .ifPresent(since -> downSince.put(resource, since));
                 }
                 if (!downSince.containsKey(resource) && event.fact(Fact.OPERATION).equals("start")) {
                     recovering.remove(resource);
                 }
             }
-            case UP -> end(event, End.RECOVERED);
+            case UP -> {
+                accounts.served(event);
+                end(event, End.RECOVERED);
+            }
             case DELETED -> end(event, End.DELETED);
             case FAILURE -> awaitsAnswer |= concerns(event);
             case CONFIGURATION, REQUEST -> awaitsAnswer = false;
@@ -212,9 +230,10 @@ final class OpenIncident {
         downSince.forEach((resource, from) -> all
                 .add(new Outage(resource, from, Duration.ZERO, isCutOff ? End.UNKNOWN : End.NOT_YET, "")));
         var events = new ArrayList<>(timeline);
+        events.set(0, accounts.cause());
         if (quorumLost != null) {
             events.add(1, quorumLost);
         }
-        return new Incident(number, events, omitted, all);
+        return new Incident(number, events, omitted, accounts.corrected(all));
     }
 }

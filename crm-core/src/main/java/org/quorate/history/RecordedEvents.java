@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.membership.NodeName;
@@ -16,16 +17,19 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Voter;
 
 /**
  * The events that the history keeps for a log entry: those of the {@link EntryEvents}, and when each resource
  * stopped or began to serve. A resource serves while it is active on some node. A promotable one must be
- * promoted. A fence device serves no client.
+ * promoted. A fence device or a check serves no client.
  */
 public final class RecordedEvents {
 
     /** How many actions of one transition get an event. */
     private static final int MOST_ACTIONS = 20_000;
+
+    private static final Set<String> CHECKS = Set.of("Check", "ping", "pingd", "ethmonitor", "MysqlPosition");
 
     private final AppliedEntry entry;
     private final List<HistoryEvent> events = new ArrayList<>();
@@ -46,9 +50,7 @@ public final class RecordedEvents {
             return;
         }
         if (entry.command() instanceof Command.NodeJoined joined && isStillMember(joined.node())) {
-            add(HistoryEvent.of(event.index(), event.at(), Kind.NODE_LOST, "node " + joined.node()
-                    + " was away without leaving: its daemon ended, or it lost contact").on(joined.node()),
-                    entry.before().resources().keySet());
+            rejoined(event, joined.node());
         }
         if (event.kind() == Kind.NODE_LOST) {
             add(event, entry.before().resources().keySet());
@@ -58,6 +60,35 @@ public final class RecordedEvents {
             events.add(event);
             operated(event, new ResourceId(event.resource()));
         }
+    }
+
+    private void rejoined(HistoryEvent join, NodeName node) {
+        var others = entry.before().voters().all().stream().map(Voter::name)
+                .filter(name -> !name.equals(node)).toList();
+        if (others.size() == 1 && entry.notes().alone().isPresent()) {
+            witnessed(join, others.getFirst(), entry.notes().alone().get());
+        } else {
+            add(HistoryEvent.of(join.index(), join.at(), Kind.NODE_LOST, "node " + node
+                    + " was away without leaving: its daemon ended, or it lost contact").on(node),
+                    entry.before().resources().keySet());
+        }
+    }
+
+    /**
+     * The node joins again only because it has served without its peer. So the peer is the one that was lost.
+     */
+    private void witnessed(HistoryEvent join, NodeName peer, TimeAlone alone) {
+        events.add(HistoryEvent
+                .of(join.index(), join.at(), Kind.NODE_LOST,
+                        "node " + peer + " was not heard by " + join.node())
+                .on(peer).about(alone.served().keySet().stream().map(ResourceId::value).toList())
+                .with(Fact.SINCE, alone.since().toString()));
+        alone.served().forEach((id, since) -> {
+            if (since.isAfter(alone.since())) {
+                note(join.dated(alone.since()), Kind.DOWN, id, "does not serve");
+                note(join.dated(since), Kind.UP, id, "serves");
+            }
+        });
     }
 
     private void add(HistoryEvent loss, Collection<ResourceId> resources) {
@@ -108,7 +139,8 @@ public final class RecordedEvents {
     }
 
     private void note(HistoryEvent cause, Kind kind, ResourceId id, String text) {
-        if (entry.before().definition(id).filter(Resource.Primitive::isFenceDevice).isPresent()) {
+        if (entry.before().definition(id).filter(one -> one.isFenceDevice()
+                || CHECKS.contains(one.agent().type())).isPresent()) {
             return;
         }
         // An outage begins when the stop begins, and includes the duration of a failed start.

@@ -52,9 +52,13 @@ public record Alert(String id, String path, String recipient, Map<String, String
      */
     public boolean wants(Map<String, String> event) {
         var own = event.getOrDefault("kind", "");
+        if (own.equals("incident") && !takesIncidents()) {
+            return false;
+        }
         var kind = switch (own) {
             case "quorum", "lapse" -> "node";
             case "blocked" -> "resource";
+            case "incident" -> event.getOrDefault("rsc", "").isEmpty() ? "node" : "resource";
             default -> own;
         };
         return select.isEmpty()
@@ -63,6 +67,12 @@ public record Alert(String id, String path, String recipient, Map<String, String
                         .anyMatch(one -> one.children().isEmpty() || one.children().stream()
                                 .anyMatch(named -> named.attribute("name").orElse("")
                                         .equals(event.get("attribute_name"))));
+    }
+
+    /** Pacemaker's agents would send a message about an unknown kind, so only ours take them by default. */
+    public boolean takesIncidents() {
+        boolean isForPeople = path.endsWith("/alerts/mail") || path.endsWith("/alerts/webhook");
+        return OptionKind.isTrue(meta.getOrDefault("incidents", Boolean.toString(isForPeople)));
     }
 
     /** The time after which the agent is killed, in (0 s, 1 h]. The default is 30 s. */

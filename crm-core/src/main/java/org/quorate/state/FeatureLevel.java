@@ -42,8 +42,10 @@ public final class FeatureLevel {
 
     /** More time for a node's guardian. */
     public static final int ALLOWANCES = 12;
+    /** Links that change, and alerts of incidents. */
+    public static final int LINKS = 13;
     /** The highest level that this version supports. */
-    public static final int NEWEST = ALLOWANCES;
+    public static final int NEWEST = LINKS;
 
     private FeatureLevel() {}
 

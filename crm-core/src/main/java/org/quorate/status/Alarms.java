@@ -75,7 +75,8 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
             troubles.put(QUORUM,
                     "quorum is lost; not heard: " + Assessment.offline(status).stream()
                             .filter(node -> !node.equals(status.source().node()))
-                            .collect(Collectors.joining(" ")));
+                            .collect(Collectors.joining(" "))
+                            + served(status) + "; see crm status");
         }
         for (var resource : tellsOfResources(status) ? status.primitives() : List.<ResourceLine>of()) {
             resource.troubles().blocked().stream().findFirst()
@@ -83,6 +84,13 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
                     .ifPresent(why -> troubles.put(resource.id(), why));
         }
         return troubles;
+    }
+
+    private static String served(ClusterStatus status) {
+        var served = status.runningForCertain();
+        return !status.quorum().isPair()
+                ? ""
+                : "; this node runs " + (served.isEmpty() ? "nothing" : String.join(", ", served));
     }
 
     private static boolean tellsOfResources(ClusterStatus status) {

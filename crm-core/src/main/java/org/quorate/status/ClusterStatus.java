@@ -64,4 +64,11 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
     public List<ResourceLine> primitives() {
         return resources.stream().filter(ResourceLine::isPrimitive).toList();
     }
+
+    /** The primitives that are known to run well now. Without quorum, those are this node's. */
+    public List<String> runningForCertain() {
+        return primitives().stream().filter(resource -> resource.running().stream()
+                .anyMatch(place -> !place.isLastKnown() && place.health() == ResourceLine.Health.SOUND))
+                .map(ResourceLine::id).toList();
+    }
 }

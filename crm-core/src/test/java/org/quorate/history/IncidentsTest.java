@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.state.Command;
+import org.quorate.state.Mishap;
 import org.quorate.state.Story;
 
 class IncidentsTest {
@@ -185,5 +186,32 @@ class IncidentsTest {
         events.add(gap, HistoryEvent.of(9, past.now, HistoryEvent.Kind.GAP, ""));
 
         assertThat(incidents(events)).flatMap(IncidentsTest::outages).containsExactly("db 0 UNKNOWN");
+    }
+
+    @Test
+    void aDrillIsMarkedAndIsNoFailover() {
+        past.apply(
+                new Command.Drill("drill", Mishap.SILENCE, Story.n("n1"), "", "", Duration.ZERO, past.now));
+        past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), "silent", past.tick()));
+        past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
+        past.run(start("n2", 1, "db"));
+        var failovers = new Failovers();
+        past.events().forEach(failovers::take);
+
+        assertThat(IncidentAdvice.of(only())).singleElement().asString().contains("this was a drill");
+        assertThat(only().outage()).as("without the lease of 300 ms").hasMillis(400);
+        assertThat(failovers.tally().count()).isZero();
+    }
+
+    @Test
+    void theFailuresAfterThatOfADrillAreReal() {
+        past.apply(
+                new Command.Drill("drill", Mishap.SERVICE, Story.n("n1"), "", "db", Duration.ZERO, past.now));
+        for (int i = 0; i < 4; i++) {
+            past.crash("");
+            past.restart();
+        }
+
+        assertThat(incidents(past.events())).extracting(Incident::isDrill).containsExactly(true, false);
     }
 }

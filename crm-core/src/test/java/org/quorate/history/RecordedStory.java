@@ -37,7 +37,7 @@ public final class RecordedStory {
         apply(command, EntryNotes.NONE);
     }
 
-    private void apply(Command command, EntryNotes notes) {
+    void apply(Command command, EntryNotes notes) {
         var before = story.state();
         assertThat(story.apply(command)).isInstanceOf(Outcome.Accepted.class);
         var applied = Apply.apply(before, before.position().index() + 1, command);

@@ -95,6 +95,8 @@ class PairIT {
         awaitReunion();
         assertThat(test.active("vip")).isNotEqualTo(cut);
         assertThat(test.webServerPid(test.another(cut))).isEqualTo(server);
+        assertThat(test.crm(cut, "status").text())
+                .containsPattern("Last failover: .* " + cut.name() + " was lost");
     }
 
     @Test

@@ -179,4 +179,19 @@ class AlertAgentsTest {
         assertThat(start("webhook", "no-url://", "level", "loud").inputReader().readLine())
                 .contains("expected info, warning or critical");
     }
+
+    @ParameterizedTest
+    @CsvSource({"node, 0, CRM_alert_detail, 1, info", "node, 0, CRM_alert_task, '', warning",
+            "incident, 0, CRM_alert_task, '', warning", "incident, 0, CRM_alert_task, drill, info",
+            "incident, 2, CRM_alert_task, drill, critical"})
+    void aDetailOrADrillThatEndedWellIsNoWarning(String kind, String code, String name, String value,
+            String severity) throws IOException, InterruptedException {
+        try (var server = listen()) {
+            var agent = start("webhook", "http://127.0.0.1:" + server.getLocalPort(), "level", "info",
+                    "CRM_alert_kind", kind, "CRM_alert_rc", code, name, value);
+
+            assertThat(request(server, "200 OK")).contains("\"severity\": \"" + severity + "\"");
+            assertThat(agent.waitFor()).isZero();
+        }
+    }
 }

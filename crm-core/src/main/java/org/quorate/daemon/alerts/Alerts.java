@@ -2,6 +2,7 @@ package org.quorate.daemon.alerts;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -9,6 +10,8 @@ import org.quorate.api.ClusterControl;
 import org.quorate.api.StatusMaking;
 import org.quorate.executor.AlertRunner;
 import org.quorate.history.AppliedEntry;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.RecordedEvents;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
@@ -28,6 +31,7 @@ public final class Alerts implements AutoCloseable {
     private final NodeName self;
     private final String life;
     private final AlertRunner runner;
+    private final IncidentAlerts incidents;
     private volatile boolean closing;
 
     /** @param life names this run of the daemon */
@@ -36,6 +40,7 @@ public final class Alerts implements AutoCloseable {
         this.self = self;
         this.life = life;
         this.runner = runner;
+        incidents = new IncidentAlerts(self);
     }
 
     /**
@@ -47,18 +52,34 @@ public final class Alerts implements AutoCloseable {
             if (entry.command() instanceof Command.EditConfiguration) {
                 runner.keepOnly(Alert.of(entry.after().configuration()));
             }
-            for (var alert : Alert.of(entry.before().configuration())) {
+            var alerts = Alert.of(entry.before().configuration());
+            for (var alert : alerts) {
                 new AlertEvents(self, entry.before(), entry.after()).of(entry.command()).filter(alert::wants)
-                        .forEach(event -> runner.tell(alert, named(event, entry.after()),
-                                entry.command().at()));
+                        .forEach(event -> tell(alert, event, entry));
+            }
+            if (alerts.stream().anyMatch(Alert::takesIncidents)) {
+                incidents.offer(() -> RecordedEvents.of(entry));
             }
         }
+    }
+
+    /** Takes an event that is in no log entry. */
+    public void happened(HistoryEvent event) {
+        incidents.offer(() -> List.of(event));
     }
 
     /** The survivor of a pair fences without the log. */
     public void fencingFailed(ClusterState state, String peer) {
         tell(state, Map.of("kind", "fencing", "node", peer, "task", "off", "rc", "1", "desc",
                 "fence " + peer + " from " + self + ": failed"));
+    }
+
+    private void tell(Alert alert, Map<String, String> event, AppliedEntry entry) {
+        var variables = named(event, entry.after());
+        if (incidents.isDetail(alert, event, entry)) {
+            variables.put("detail", "1");
+        }
+        runner.tell(alert, variables, entry.command().at());
     }
 
     private void tell(ClusterState state, Map<String, String> event) {
@@ -82,6 +103,8 @@ public final class Alerts implements AutoCloseable {
             while (!closing) {
                 boolean awaitsDaemon = false;
                 long revision = control.view().revision();
+                var steady = Instant.EPOCH.plusNanos(System.nanoTime());
+                incidents.due(control.state(), steady).forEach(event -> tell(control.state(), event));
                 if (Alert.of(control.state().configuration()).isEmpty()) {
                     alarms = Alarms.NONE;
                     lapses = LapseAlarm.NONE;
@@ -90,11 +113,11 @@ public final class Alerts implements AutoCloseable {
                     lapses.event(status).ifPresent(event -> tell(control.state(), event));
                     lapses = lapses.after(status);
                     awaitsDaemon = Assessment.awaitsDaemon(status);
-                    var step = alarms.step(status, Instant.EPOCH.plusNanos(System.nanoTime()));
+                    var step = alarms.step(status, steady);
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));
                 }
-                if (!alarms.isWaiting() && !awaitsDaemon) {
+                if (!alarms.isWaiting() && !incidents.isWaiting() && !awaitsDaemon) {
                     control.changed(revision, IDLE).toCompletableFuture().join();
                 }
                 LockSupport.parkNanos(REST.toNanos());

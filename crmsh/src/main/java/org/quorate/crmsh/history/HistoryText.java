@@ -45,8 +45,13 @@ public record HistoryText(TimeWords times) {
 
     /** An incident on one line. */
     public String summary(JsonAt incident) {
+        var cause = HistoryJson.event(incident.field("cause"));
         return String.format(Locale.ROOT, "%4d  %s", incident.whole("number"),
-                line(HistoryJson.event(incident.field("cause"))));
+                line(cause) + drill(cause));
+    }
+
+    private static String drill(HistoryEvent cause) {
+        return cause.fact(Fact.DRILL).isEmpty() ? "" : " (a drill)";
     }
 
     public List<String> page(JsonAt incident) {
@@ -54,7 +59,7 @@ public record HistoryText(TimeWords times) {
                 .filter(event -> event.kind() != Kind.TRANSITION).toList();
         var cause = timeline.getFirst();
         var page = new ArrayList<String>();
-        page.add("Incident " + incident.whole("number") + ", " + times.text(cause.at()));
+        page.add("Incident " + incident.whole("number") + ", " + times.text(cause.at()) + drill(cause));
         section(page, "Cause", List.of(plain(cause)));
         section(page, "Outage", outages(incident, cause));
         section(page, "What happened", happened(timeline, incident.whole("omitted")));
