@@ -100,7 +100,11 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
 
     /** An older daemon could not even read the entry. */
     static void requireUpgraded(ClusterState state) {
-        var old = FeatureLevel.below(state, FeatureLevel.ACCESS);
+        requireUpgraded(state, FeatureLevel.ACCESS);
+    }
+
+    static void requireUpgraded(ClusterState state, int level) {
+        var old = FeatureLevel.below(state, level);
         if (!old.isEmpty()) {
             throw new CallRefusal(Reply.CONFLICT,
                     old.stream().map(

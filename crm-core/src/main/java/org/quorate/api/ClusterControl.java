@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
@@ -63,6 +64,9 @@ public interface ClusterControl extends ClusterView {
      * @param life identifies the run of its daemon
      */
     CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
+
+    /** Hands an errand to another node. Unlike the stages here, its reply can fail or stay open. */
+    CompletableFuture<byte[]> give(NodeName node, byte[] errand);
 
     Invitations invitations();
 

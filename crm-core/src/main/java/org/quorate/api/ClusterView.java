@@ -3,6 +3,7 @@ package org.quorate.api;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
@@ -40,6 +41,11 @@ public interface ClusterView {
     /** What this node's heartbeats and connections show. */
     default Touch inTouch() {
         return Touch.NONE;
+    }
+
+    /** The nodes whose copy of the log may count for a commit. */
+    default Set<NodeName> replicas() {
+        return Set.of();
     }
 
     /** The security problems in this node's settings and files, one sentence each. */

@@ -103,6 +103,8 @@ final class Routes {
         post("/v1/node/confirm-dead", Right.ADMIN, nodes::confirmDead);
         post("/v1/cluster/stop", Right.ADMIN, nodes::stop);
         post("/v1/cluster/restart", Right.ADMIN, nodes::restart);
+        post("/v1/cluster/errand", Right.ADMIN, new ErrandCall(control)::answer);
+        post("/v1/cluster/links", Right.ADMIN, new LinksCall(control, clock, waiting.submitting())::answer);
         post("/v1/cluster/graces", Right.ADMIN, nodes::graces);
         post("/v1/cluster/voters", Right.ADMIN, voters::change);
         post("/v1/cluster/token", Right.ADMIN, voters::token);

@@ -66,10 +66,12 @@ public final class StatusMaking {
     private QuorumStatus quorum() {
         var view = snapshot.view();
         var voters = snapshot.state().voters();
+        boolean hasSpareReplica = control.replicas().stream()
+                .anyMatch(node -> !voters.allow(node) && voters.awaited(node).isEmpty());
         return new QuorumStatus(view.quorum().isQuorate(), view.dc().map(NodeName::value),
                 snapshot.alone().map(NoQuorumView::since), view.quorum().leaseRemaining(),
                 view.quorum().voters().stream().map(this::vote).toList(), Pairs.isPair(snapshot.state()),
-                !voters.haveSettled(), List.copyOf(voters.awaited()));
+                !voters.haveSettled() || hasSpareReplica, List.copyOf(voters.awaited()));
     }
 
     private QuorumStatus.Vote vote(NodeName voter) {

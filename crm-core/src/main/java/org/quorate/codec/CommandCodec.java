@@ -116,6 +116,9 @@ public final class CommandCodec {
             case Command.MoveResource(var key, var resource, var to, var until, var at) ->
                 fields("move-resource", at).put("key", key).put("resource", resource.value())
                         .put("to", to.value()).put("until", until.toString()).done();
+            case Command.SetLinks(var key, var atSetUp, var changed, var at) ->
+                fields("set-links", at).put("key", key).put("atSetUp", list(atSetUp, VotersJson::json))
+                        .put("changed", list(changed, VotersJson::json)).done();
             case Command.ChangeAccess(var key, var change, var at) ->
                 fields("change-access", at).put("key", key).putAll(AccessJson.json(change)).done();
             case Command.Drill drill -> fields("drill", drill.at()).put("key", drill.key())
@@ -224,6 +227,8 @@ public final class CommandCodec {
                             Values.nanos(in, "delay"), at)
                     : new Command.SetAttributes(in.text("key"), Values.node(in, "node"), in.texts("values"),
                             at);
+            case "set-links" -> new Command.SetLinks(in.text("key"), in.list("atSetUp", VotersJson::voter),
+                    in.list("changed", VotersJson::voter), at);
             case "change-access" -> new Command.ChangeAccess(in.text("key"), AccessJson.change(in), at);
             case "drill" -> new Command.Drill(in.text("key"), in.field("mishap").word(Mishap.class),
                     Values.node(in, "node"),

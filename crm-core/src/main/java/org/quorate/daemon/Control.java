@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -189,6 +190,10 @@ final class Control implements ClusterControl {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
+        int links = places.atSetUp().getFirst().heartbeats().size();
+        if (state().voters().all().stream().anyMatch(voter -> voter.heartbeats().size() != links)) {
+            notes.add("this daemon does not use the changed links yet; type: crm cluster restart");
+        }
         alerts.failing().forEach(id -> notes.add("alert " + id + " has failed on this node in the last "
                 + "hour; the reason is in " + settings.folders().log()));
         return notes;
@@ -252,6 +257,16 @@ final class Control implements ClusterControl {
     @Override
     public CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls) {
         return inquiries.ask(life, calls);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
+        return membership.give(node, errand);
+    }
+
+    @Override
+    public Set<NodeName> replicas() {
+        return membership.replica().replicas();
     }
 
     @Override

@@ -96,7 +96,7 @@ final class Daemon implements AutoCloseable {
 
     private Daemon(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         this.settings = settings;
-        places = new VoterAddresses(settings.peers());
+        places = new VoterAddresses(settings.node(), settings.peers());
         Files.createDirectories(settings.folders().run());
         lock = RunLock.ofDaemon(settings.folders().run());
         SecurityWarnings.atStart(settings);
@@ -210,6 +210,7 @@ final class Daemon implements AutoCloseable {
 
     static Daemon start(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         var daemon = new Daemon(settings, guardians);
+        daemon.membership.takeErrandsWith(new ErrandRunner(settings.folders()));
         LOG.info("quorated runs node={} cluster={} socket={}", settings.node(), settings.cluster(),
                 settings.folders().socket());
         return daemon;
@@ -324,6 +325,8 @@ final class Daemon implements AutoCloseable {
 
         /** The voters whose addresses were last given to membership; guarded by this. */
         private Voters announcedVoters = Voters.NONE;
+        private final PeerLines peerLines = new PeerLines(settings.folders().settings(), settings.node(),
+                life);
         private Set<Owner> watched = Set.of();
 
         private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
@@ -341,6 +344,7 @@ final class Daemon implements AutoCloseable {
                 announcedVoters = newest.voters();
                 membership.heartbeatPeers(places.heartbeats(newest));
             }
+            peerLines.update(newest);
             voterKeeper.update();
             pair.update();
             attributes.update();

@@ -90,6 +90,10 @@ final class JoinGate {
 
     private synchronized void say() {
         long now = membership.clock().nanos();
+        if (nextSayAt == Long.MIN_VALUE && !newestVoters.get().contains(self)) {
+            // A newcomer needs some seconds to be admitted.
+            nextSayAt = now + SAY_EVERY.toNanos();
+        }
         if (now >= nextSayAt) {
             nextSayAt = now + SAY_EVERY.toNanos();
             var voters = newestVoters.get();

@@ -15,7 +15,6 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Pairs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,7 +61,7 @@ final class MembershipRouter {
     }
 
     private void leaseEnded(Incarnation mine, String why) {
-        if (to.loop().isLeaving() || isPeerAwayAsPlanned()) {
+        if (to.loop().isLeaving() || Pairs.isPeerAwayAsPlanned(replicated.current(), self)) {
             LOG.debug("lease ended as planned incarnation={}", mine);
         } else {
             LOG.warn("lease ended incarnation={} why=\"{}\"", mine, why);
@@ -74,14 +73,6 @@ final class MembershipRouter {
         to.control().quorate(false);
         to.pair().update();
         record(HistoryEvent.Kind.QUORUM_LOST, " has no quorum, its lease ended: " + why);
-    }
-
-    private boolean isPeerAwayAsPlanned() {
-        var state = replicated.current();
-        return Pairs.peer(state, self).map(peer -> state.nodes().get(peer))
-                .filter(peer -> peer.presence() == NodeStatus.Presence.RESTARTING
-                        || peer.presence() == NodeStatus.Presence.LEFT)
-                .isPresent();
     }
 
     void route(MembershipEvent event) {

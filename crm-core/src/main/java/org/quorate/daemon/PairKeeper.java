@@ -131,7 +131,7 @@ final class PairKeeper implements AutoCloseable {
         lookWaits.set(false);
         var step = PairController.step(state, event, sight(), Instant.now(), membership.clock().nanos());
         if (!step.state().waiting().isEmpty() && !step.state().waiting().equals(state.waiting())) {
-            LOG.warn("the peer does not answer; {}", step.state().waiting());
+            say("the peer does not answer; " + step.state().waiting());
         }
         state = step.state();
         thread.cancelTimer();
@@ -160,7 +160,15 @@ final class PairKeeper implements AutoCloseable {
             }
             case PairEffect.LookAgain(var after) ->
                 thread.wakeAt(membership.clock().nanos() + after.toNanos());
-            case PairEffect.Say(var line) -> LOG.warn("{}", line);
+            case PairEffect.Say(var line) -> say(line);
+        }
+    }
+
+    private void say(String line) {
+        if (Pairs.isPeerAwayAsPlanned(parts.replicated().current(), self.node())) {
+            LOG.info("{}", line);
+        } else {
+            LOG.warn("{}", line);
         }
     }
 

@@ -33,7 +33,7 @@ final class VoterKeeper implements AutoCloseable {
     private final Membership membership;
     private final AtomicBoolean working = new AtomicBoolean();
     private volatile boolean closing;
-    private long nextSayAt = Long.MIN_VALUE;
+    private long nextSayAt;
 
     private final BooleanSupplier isRestricted;
 
@@ -56,7 +56,9 @@ final class VoterKeeper implements AutoCloseable {
                 && !isRestricted.getAsBoolean() && VoterDuty.isOpen(voters, membership.log().peers());
     }
 
+    /** A machine needs some seconds to start its daemon, and that is worth no warning. */
     private void work() {
+        nextSayAt = membership.clock().nanos() + SAY_EVERY.toNanos();
         try {
             while (isNeeded()) {
                 LockSupport.parkNanos(step().toNanos());

@@ -93,6 +93,7 @@ public final class EntryEvents {
             case Command.ChangeAccess change ->
                 events.add(event(Kind.REQUEST, ActionWords.of(change.change()) + by()));
             case Command.Drill drill -> events.add(DrillMark.request(entry, drill, by()));
+            case Command.SetLinks _ -> events.add(event(Kind.REQUEST, "the links are changed" + by()));
             case Command.Forget forget -> forgotten(forget);
             case Command.MoveResource move -> request(move.resource(), "is to move to " + move.to());
             case Command.RestartResource restart -> request(restart.resource(), "is to be restarted");

@@ -35,10 +35,14 @@ public final class UnusableAgents {
     }
 
     /**
-     * A suffix for the message that an agent is missing: why installing it would not help, or else the
-     * nearest name. It never suggests an agent that is refused, or whose fencing proves nothing.
+     * A suffix for the message that an agent is missing: the package that it needs, why none would help, or
+     * the nearest name. It never suggests an agent that is refused, or whose fencing proves nothing.
      */
     public static String hint(AgentName missing, Collection<AgentName> installed) {
+        if (refusal(missing).isEmpty() && missing.provider().equals("heartbeat")
+                && installed.stream().noneMatch(agent -> agent.provider().equals("heartbeat"))) {
+            return "; install the package resource-agents";
+        }
         return refusal(missing).map(why -> "; " + why).orElseGet(() -> Suggestion.hint(missing.toString(),
                 installed.stream()
                         .filter(agent -> refusal(agent).isEmpty() && FencingProof.doubt(agent).isEmpty())

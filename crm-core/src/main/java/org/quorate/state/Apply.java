@@ -60,6 +60,7 @@ public final class Apply {
             case Command.SetFailcount set -> Failcounts.set(state, set);
             case Command.ClearRequests clear -> Requests.clear(state, clear);
             case Command.ChangeVoters change -> VoterChanges.asked(state, change);
+            case Command.SetLinks links -> LinkChanges.applied(state, links);
             case Command.VoterAdmitted admitted -> VoterChanges.admitted(state, admitted);
             case Command.FormPair form -> Pairs.formed(state, form);
             case Command.WentAlone went -> Pairs.wentAlone(state, went);

@@ -32,6 +32,12 @@ public sealed interface Command {
         String key();
     }
 
+    /**
+     * Gives each voter other heartbeat addresses on the links after the first. It needs
+     * {@link FeatureLevel#LINKS}.
+     */
+    record SetLinks(String key, List<Voter> atSetUp, List<Voter> changed, Instant at) implements Asked {}
+
     /** Changes who may call the API. Nodes below {@link FeatureLevel#ACCESS} cannot read it. */
     record ChangeAccess(String key, Access.Change change, Instant at) implements Asked {}
 

@@ -163,4 +163,12 @@ public final class Pairs {
         }
         return state.withProgress(progress);
     }
+
+    /** Whether the other node of a pair restarts its daemon, or has left. */
+    public static boolean isPeerAwayAsPlanned(ClusterState state, NodeName self) {
+        return peer(state, self).map(peer -> state.nodes().get(peer)).map(NodeStatus::presence)
+                .filter(presence -> presence == NodeStatus.Presence.RESTARTING
+                        || presence == NodeStatus.Presence.LEFT)
+                .isPresent();
+    }
 }

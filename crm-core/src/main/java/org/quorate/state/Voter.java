@@ -2,6 +2,7 @@ package org.quorate.state;
 
 import java.util.List;
 import org.quorate.membership.NodeName;
+import org.quorate.model.EnumWords;
 
 /**
  * One voter: a node or the arbiter, with one replica of the log.
@@ -22,5 +23,14 @@ public record Voter(NodeName name, NodeStatus.Kind kind, int number, String log,
 
     Voter numbered(int other) {
         return new Voter(name, kind, other, log, heartbeats);
+    }
+
+    public Voter withHeartbeats(List<String> addresses) {
+        return new Voter(name, kind, number, log, addresses);
+    }
+
+    /** The value of its {@code peer} line in the settings. */
+    public String setting() {
+        return EnumWords.word(kind) + " " + log + " " + String.join(" ", heartbeats);
     }
 }

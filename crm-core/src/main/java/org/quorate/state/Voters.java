@@ -158,6 +158,14 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return new Voters(version + 1, next, names(), awaited, used, at, hasPairRules, lineage);
     }
 
+    /** The same list and version, because addresses change no majority. */
+    Voters withAddressesOf(List<Voter> voters) {
+        var next = new TreeMap<>(listed);
+        voters.forEach(
+                voter -> next.computeIfPresent(voter.name(), (_, old) -> new Listed(voter, old.since())));
+        return new Voters(version, next, former, awaited, retired, changedAt, hasPairRules, lineage);
+    }
+
     Voters settled() {
         return new Voters(version, listed, new TreeSet<>(), awaited, retired, changedAt, hasPairRules,
                 lineage);

@@ -27,6 +27,7 @@ import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.executor.PlainVault;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
@@ -320,5 +321,10 @@ public final class FakeControl implements ClusterControl {
     @Override
     public FakeKeys keys() {
         return keys;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
+        return ErrandTaker.NOBODY.take(errand);
     }
 }

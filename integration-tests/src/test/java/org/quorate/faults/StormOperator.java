@@ -201,8 +201,6 @@ final class StormOperator {
         if (!crm("cluster", "remove", Chore.NEWCOMER).succeeded()) {
             return;
         }
-        // Its replica may be part of the majority until the log has dropped it. A later commit follows that.
-        crm("node", "attribute", "n1", "set", "written", "cancelled");
         cluster.remove(cluster.lab().client());
         isFinished = true;
     }

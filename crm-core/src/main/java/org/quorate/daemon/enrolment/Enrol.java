@@ -132,6 +132,11 @@ public final class Enrol {
             if (isNew.test(place.get(2))) {
                 probe.listen(HostPort.parse(place.get(2)));
             }
+            var log = HostPort.parse(place.get(2));
+            for (var host : links().stream().skip(1).filter(isNew).map(link -> HostPort.parse(link).host())
+                    .filter(host -> !host.equals(log.host())).distinct().toList()) {
+                probe.listen(new HostPort(host, log.port()));
+            }
             probe.echo(links().stream().filter(isNew).map(HostPort::parse).toList());
         } catch (IOException e) {
             throw new IOException("this machine cannot listen at " + place.get(2) + " and "

@@ -1,7 +1,7 @@
 package org.quorate.daemon.enrolment;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -11,11 +11,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.quorate.api.ClusterControl;
 import org.quorate.api.Invitations;
 import org.quorate.codec.CodecException;
@@ -43,7 +46,8 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     private final JoinRequests requests;
     private final JoinKeys joinKeys;
     private final Semaphore callers = new Semaphore(MOST_CALLERS);
-    private @Nullable ServerSocket port;
+    /** By this node's host on each link. */
+    private final Map<String, ServerSocket> ports = new TreeMap<>();
 
     /** Opens the port again if an earlier daemon has made tokens. */
     public EnrolmentDesk(DaemonSettings settings, ClusterControl control, JoinKeys joinKeys) {
@@ -137,20 +141,29 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
         }
     }
 
+    /** Fails only if no link has the port. */
     private void listen() throws IOException {
-        if (port == null || port.isClosed()) {
-
-            var opened = new ServerSocket();
-            try {
-                opened.bind(new InetSocketAddress(address().host(), address().port()));
-            } catch (IOException e) {
-                opened.close();
-                throw new IOException("cannot listen at " + address() + ": " + e.getMessage(), e);
-            }
-            opened.setSoTimeout(LOOK_MS);
-            port = opened;
-            Thread.ofPlatform().daemon().name("quorate-enrolment").start(() -> accept(opened));
+        var own = Objects.requireNonNull(settings.peers().get(settings.node()));
+        var failures = new ArrayList<String>();
+        Stream.concat(Stream.of(own.raft()), own.links().stream().skip(1)).map(HostPort::host).distinct()
+                .filter(host -> !ports.containsKey(host)).map(host -> new HostPort(host, address().port()))
+                .forEach(place -> {
+                    try {
+                        ports.put(place.host(), open(place));
+                    } catch (IOException e) {
+                        failures.add("cannot listen at " + place + ": " + e.getMessage());
+                    }
+                });
+        if (ports.isEmpty()) {
+            throw new IOException(failures.getFirst());
         }
+    }
+
+    private ServerSocket open(HostPort place) throws IOException {
+        var opened = new ServerSocket(place.port(), 0, InetAddress.getByName(place.host()));
+        opened.setSoTimeout(LOOK_MS);
+        Thread.ofPlatform().daemon().name("quorate-enrolment").start(() -> accept(opened));
+        return opened;
     }
 
     private void accept(ServerSocket opened) {
@@ -210,11 +223,12 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     @Override
     public synchronized void close() {
         try {
-            if (port != null) {
+            for (var port : ports.values()) {
                 port.close();
             }
         } catch (IOException e) {
             LOG.debug("the port for joining was not closed: {}", e.toString());
         }
+        ports.clear();
     }
 }

@@ -17,7 +17,6 @@ import org.quorate.api.ClusterControl;
 import org.quorate.api.Watch;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.membership.HostPort;
 import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.Pem;
 import org.quorate.model.EnumWords;
@@ -134,7 +133,7 @@ final class JoinRequests {
                 .map(JoinRequests::spent)
                 .or(() -> untimely(token, theirs)).or(() -> taken(applicant, token))
                 .or(() -> unfit(applicant))
-                .or(() -> closedPort(applicant.place(), present)).map(JoinRequests::refused)
+                .or(() -> PortProbe.closedPort(applicant.place(), present)).map(JoinRequests::refused)
                 .orElseGet(Json::object);
     }
 
@@ -155,9 +154,7 @@ final class JoinRequests {
             return busy("the keys are being changed");
         }
         var peers = new TreeMap<String, String>();
-        voters().all().forEach(voter -> peers.put(voter.name().value(),
-                EnumWords.word(voter.kind()) + " " + voter.log() + " "
-                        + String.join(" ", voter.heartbeats())));
+        voters().all().forEach(voter -> peers.put(voter.name().value(), voter.setting()));
         var certificate = isArbiter
                 ? authority.certifyRestricted(name.value(), key, clock.instant())
                 : authority.certify(name.value(), key, clock.instant());
@@ -222,7 +219,7 @@ final class JoinRequests {
         if (applicant.mustWait(control.state(), voters())) {
             return Optional.of(busy("another change of the voters is under way; see crm cluster status"));
         }
-        var closed = closedPort(applicant.place(), List.of());
+        var closed = PortProbe.closedPort(applicant.place(), List.of());
         if (closed.isPresent()) {
             return closed.map(JoinRequests::refused);
         }
@@ -245,15 +242,6 @@ final class JoinRequests {
                             : Optional.of(busy("this node is behind the log"));
             default -> Optional.of(busy("the cluster commits nothing; see crm status there"));
         };
-    }
-
-    private static Optional<String> closedPort(VoterChange.Add add, List<String> untried) {
-        var closed = untried.contains(add.log()) || PortProbe.accepts(HostPort.parse(add.log()))
-                ? add.heartbeats().stream()
-                        .filter(link -> !untried.contains(link) && !PortProbe.echoes(HostPort.parse(link)))
-                        .map(link -> link + " (UDP)").findFirst()
-                : Optional.of(add.log() + " (TCP)");
-        return closed.map(port -> "the cluster does not reach this machine at " + port + "; open that port");
     }
 
     private Origin origin() {

@@ -12,8 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.membership.HostPort;
+import org.quorate.state.VoterChange;
 
 /** Tries ports before a machine becomes a voter. A voter that cannot be reached would cost the quorum. */
 public final class PortProbe implements AutoCloseable {
@@ -83,7 +85,25 @@ public final class PortProbe implements AutoCloseable {
         return true;
     }
 
-    static boolean echoes(HostPort place) {
+    /** One link that works is enough. Status names the others once the machine has joined. */
+    static Optional<String> closedPort(VoterChange.Add add, List<String> untried) {
+        var closed = new ArrayList<String>();
+        for (var link : add.heartbeats()) {
+            var first = HostPort.parse(add.log());
+            var log = closed.isEmpty() ? first : new HostPort(HostPort.parse(link).host(), first.port());
+            if (!untried.contains(closed.isEmpty() ? add.log() : link) && !accepts(log)) {
+                closed.add(log + " (TCP)");
+            } else if (!untried.contains(link) && !echoes(HostPort.parse(link))) {
+                closed.add(link + " (UDP)");
+            } else {
+                return Optional.empty();
+            }
+        }
+        return Optional.of("the cluster does not reach this machine at " + String.join(" or ", closed)
+                + "; open that port");
+    }
+
+    private static boolean echoes(HostPort place) {
         for (int i = 0; i < ECHO_TRIES; i++) {
             if (echoesOnce(place)) {
                 return true;

@@ -1,9 +1,11 @@
 package org.quorate.membership.assembly;
 
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
@@ -32,6 +34,7 @@ final class Bridge implements LogListener, LogControl {
     private volatile @Nullable ReopeningLog log;
     private volatile @Nullable Heartbeats heartbeats;
     private volatile @Nullable Heartbeats memory;
+    private volatile ErrandTaker errands = ErrandTaker.NOBODY;
     private volatile boolean closing;
 
     Bridge(Timings timings, BootClock clock, Epochs epochs) {
@@ -158,6 +161,15 @@ final class Bridge implements LogListener, LogControl {
     public KnownLinks links() {
         var known = memory;
         return known == null ? KnownLinks.NONE : known.links();
+    }
+
+    void takeErrandsWith(ErrandTaker taker) {
+        errands = taker;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> take(byte[] errand) {
+        return errands.take(errand);
     }
 
     private Optional<RatisAgreedLog> open() {

@@ -10,12 +10,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.BootClock;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
@@ -281,6 +283,16 @@ public final class MembershipAssembly implements Membership {
     public MembershipView view() {
         return heartbeats.view()
                 .waitedAtLeast(log.open().map(RatisAgreedLog::longestWait).orElse(Duration.ZERO));
+    }
+
+    public void takeErrandsWith(ErrandTaker taker) {
+        bridge.takeErrandsWith(taker);
+    }
+
+    /** Hands an errand to another voter. The caller must cancel a reply that does not come. */
+    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
+        return log.open().flatMap(replica -> replica.give(node, errand))
+                .orElseGet(() -> CompletableFuture.failedFuture(new IOException("there is no connection")));
     }
 
     public Reach reach() {

@@ -39,12 +39,12 @@ public final class LinkBook implements KnownLinks {
         this.timings = timings;
     }
 
-    /** A peer with unchanged addresses keeps what is known of it. */
+    /** A link with an unchanged address keeps what is known of it. */
     void setPeers(SortedMap<NodeName, List<InetSocketAddress>> places) {
         var changed = new TreeMap<NodeName, Entry>();
         places.forEach((name, resolved) -> {
-            if (!name.equals(settings.self()) && resolved.size() == settings.listen().size()) {
-                changed.put(name, entry(name, resolved.stream()
+            if (!name.equals(settings.self())) {
+                changed.put(name, entry(name, resolved.stream().limit(settings.listen().size())
                         .map(at -> new HostPort(at.getAddress().getHostAddress(), at.getPort())).toList()));
             }
         });
@@ -53,17 +53,16 @@ public final class LinkBook implements KnownLinks {
 
     private Entry entry(NodeName name, List<HostPort> addresses) {
         var known = peers.get(name);
-        if (known != null && known.addresses().equals(addresses)) {
-            return known;
-        }
         var times = new long[addresses.size()];
-        Arrays.fill(times, NEVER);
+        Arrays.setAll(times, link -> known != null && known.addresses().indexOf(addresses.get(link)) == link
+                ? known.answeredAt().get(link)
+                : NEVER);
         return new Entry(addresses, new AtomicLongArray(times));
     }
 
     void heard(NodeName from, Message message, int link, long now) {
         var known = peers.get(from);
-        if (known != null && message instanceof Message.Reply) {
+        if (known != null && message instanceof Message.Reply && link < known.addresses().size()) {
             known.answeredAt().set(link, now);
         }
     }

@@ -26,15 +26,16 @@ final class Peers {
         this.newSession = newSession;
     }
 
-    /** Replaces the peers. A peer with unchanged addresses keeps its session. */
+    /** Replaces the peers. A peer with the same first address keeps its session. */
     void replaceAll(SortedMap<NodeName, List<InetSocketAddress>> places) {
         var changed = new TreeMap<NodeName, Peer>();
         places.forEach((name, addresses) -> {
             var known = peers.get(name);
-            if (known != null && known.addresses().equals(addresses)) {
-                changed.put(name, known);
-            } else if (!name.equals(self) && addresses.size() == links) {
-                changed.put(name, new Peer(name, addresses, newSession.get(), new ClockSkew()));
+            var shared = addresses.subList(0, Math.min(links, addresses.size()));
+            if (known != null && known.addresses().getFirst().equals(shared.getFirst())) {
+                changed.put(name, new Peer(name, shared, known.session(), known.skew()));
+            } else if (!name.equals(self)) {
+                changed.put(name, new Peer(name, shared, newSession.get(), new ClockSkew()));
             }
         });
         peers = changed;

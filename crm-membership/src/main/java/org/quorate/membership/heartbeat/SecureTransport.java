@@ -76,7 +76,7 @@ final class SecureTransport {
 
     private void send(Peers.Peer peer, long toLife, Frame.Content content, int link) {
         int first = link == EVERY_LINK ? 0 : link;
-        int last = link == EVERY_LINK ? peer.addresses().size() - 1 : link;
+        int last = Math.min(link == EVERY_LINK ? Integer.MAX_VALUE : link, peer.addresses().size() - 1);
         for (int each = first; each <= last; each++) {
             send(each, peer.addresses().get(each), peer.name(), toLife, content);
         }
@@ -110,7 +110,8 @@ final class SecureTransport {
             return Optional.empty();
         }
         var known = peers.named(frame.from());
-        if (known.isEmpty() || !frame.to().equals(settings.self()) || frame.link() != link) {
+        if (known.isEmpty() || !frame.to().equals(settings.self()) || frame.link() != link
+                || link >= known.get().addresses().size()) {
             return Optional.empty();
         }
         var peer = known.get();

@@ -3,6 +3,7 @@ package org.quorate.membership.keys;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import org.quorate.membership.NodeName;
@@ -41,7 +42,12 @@ public final class Credentials {
         if (shown.isEmpty()) {
             throw new CertificateException("it shows no certificate");
         }
-        shown.getFirst().checkValidity();
+        try {
+            shown.getFirst().checkValidity();
+        } catch (CertificateNotYetValidException e) {
+            throw new CertificateException("it is valid from " + shown.getFirst().getNotBefore().toInstant()
+                    + " on, and the clock of this machine is behind that; set it with NTP", e);
+        }
         if (!leadsToTheAuthority(shown) && !isOfVoterBehind(shown.getFirst())) {
             throw new CertificateException(keyring.newest().number() == 0
                     ? "it was not issued by this cluster's CA"

@@ -14,7 +14,8 @@ import org.quorate.membership.Owner;
  * @param watchedSince the members, and when this node learned of each
  * @param stalls the nodes that lag behind the log, and since when their applied index has not advanced
  * @param lastInquiry the id of the newest inquiry
- * @param gaveUpAt when this node last gave up leadership, or {@link Majority#NONE}
+ * @param gaveUpAt when this node last gave up leadership or ceased to be the sole voter, or {@link
+ *     Majority#NONE}
  */
 record FailureDetector(Leadership leadership, long since, SortedMap<Owner, Long> watchedSince,
         SortedMap<Owner, SilenceInquiry> inquiries, SortedMap<Owner, Stall> stalls, long lastInquiry,

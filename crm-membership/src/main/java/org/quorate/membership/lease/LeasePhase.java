@@ -89,6 +89,10 @@ final class LeasePhase {
         if (step.standings().votersVersion() != list.version()) {
             step.book = step.book.naming(FormerList.after(position, step.standings(), step.self, step.now));
         }
+        if (list.names().size() == 1 && step.standings().voters().size() > 1) {
+            // A sole leader has never asked its new voter, so it waits D for an answer before it resigns.
+            step.detector = step.detector.gaveUp(step.now);
+        }
         step.holder = step.holder.afterVoterChange(list, step.standings().list());
         step.takeovers = TakeoverPhase.afterVoterChange(step, list);
         if (step.standings().of(me) == Standing.LOST && !me.incarnation().equals(Incarnation.NONE)) {

@@ -1,11 +1,12 @@
 package org.quorate.membership.ratis;
 
 import java.util.Optional;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
 
 /** The log's callbacks. They run on log threads and must not block. */
-public interface LogListener {
+public interface LogListener extends ErrandTaker {
 
     /**
      * Reports that all entries up to {@code logIndex} are applied. The newest command among them is at

@@ -53,7 +53,10 @@ final class LogPorts {
 
     private void listen(String host) throws IOException {
         open.add(GrpcServer.listen(new HostPort(host, endpoint.listen().port()), endpoint.tls(),
-                shown -> requests.behind(endpoint.gates().apply(shown))));
+                shown -> {
+                    var gate = endpoint.gates().apply(shown);
+                    return ErrandMethod.before(requests.behind(gate), gate, endpoint.errands());
+                }));
     }
 
     synchronized void close() throws IOException {

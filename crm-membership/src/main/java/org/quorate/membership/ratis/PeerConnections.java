@@ -109,6 +109,10 @@ final class PeerConnections implements RaftServerRpc {
         });
     }
 
+    Optional<CompletableFuture<byte[]>> give(RaftPeerId peer, byte[] errand) {
+        return client(peer).map(routes -> routes.give(errand));
+    }
+
     Link.Passage passage(RaftPeerId peer, int link) {
         return client(peer).map(routes -> routes.passage(link)).orElse(Link.Passage.UNKNOWN);
     }

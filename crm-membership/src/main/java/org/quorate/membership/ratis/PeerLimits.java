@@ -57,8 +57,14 @@ final class PeerLimits {
                                         : Optional.empty();
     }
 
-    /** A restricted arbiter must not write the part of a log in which unsigned entries count. */
+    /**
+     * A restricted arbiter must not give errands, nor write the part of a log in which unsigned entries
+     * count.
+     */
     Optional<String> ofRestrictedArbiter(Object message) {
+        if (message instanceof ErrandMethod) {
+            return Optional.of("a restricted arbiter gives no errand");
+        }
         if (!(message instanceof AppendEntriesRequestProto
                 || message instanceof InstallSnapshotRequestProto)) {
             return Optional.empty();

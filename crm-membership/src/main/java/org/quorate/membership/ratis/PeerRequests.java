@@ -62,7 +62,7 @@ final class PeerRequests {
         };
     }
 
-    private static <T> T admitted(T request, PeerTransport.Gate gate) throws IOException {
+    static <T> T admitted(T request, PeerTransport.Gate gate) throws IOException {
         var refusal = gate.refusal(request);
         if (refusal.isPresent()) {
             throw new IOException(refusal.get());

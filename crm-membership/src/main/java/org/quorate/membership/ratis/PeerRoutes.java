@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Link;
+import org.quorate.membership.grpc.CallRefused;
 import org.quorate.membership.grpc.GrpcClient;
 
 /** One connection to a peer on each link. A call takes the first that works. Thread-safe. */
@@ -18,6 +19,8 @@ final class PeerRoutes {
     private final Supplier<List<Link>> links;
     /** By the number of the link. */
     private final List<TestedConnection> connections = new CopyOnWriteArrayList<>();
+    /** Nothing is known of the links to a newcomer, so they are tried in turn. */
+    private volatile int guess;
     private int inUse;
     private boolean isClosed;
 
@@ -34,7 +37,21 @@ final class PeerRoutes {
     }
 
     CompletableFuture<byte[]> call(RaftMethod method, byte[] request) {
-        return choose(links.get()).call(method, request);
+        var known = links.get();
+        var connection = choose(known);
+        var reply = connection.call(method, request);
+        if (known.size() > 1) {
+            var _ = reply.whenComplete((_, failure) -> {
+                if (failure != null && !(failure instanceof CallRefused)) {
+                    guess = connections.indexOf(connection) + 1;
+                }
+            });
+        }
+        return reply;
+    }
+
+    CompletableFuture<byte[]> give(byte[] errand) {
+        return choose(links.get()).give(errand);
     }
 
     /** Calls that wait on a link which has failed are ended, so that their callers repeat them at once. */
@@ -45,6 +62,9 @@ final class PeerRoutes {
             if (merit(known.get(link)) > merit(known.get(best))) {
                 best = link;
             }
+        }
+        if (known.size() > 1 && merit(known.get(best)) == 0) {
+            best = guess % known.size();
         }
         if (best != inUse && inUse < known.size()) {
             var left = connections.get(inUse);
@@ -72,6 +92,9 @@ final class PeerRoutes {
                 connections.set(link, new TestedConnection(route, tls)).close();
             }
         }
+        while (!known.isEmpty() && connections.size() > known.size()) {
+            connections.removeLast().close();
+        }
         if (isClosed) {
             close();
         }
@@ -82,18 +105,20 @@ final class PeerRoutes {
         var known = links.get();
         boolean isHeard = known.stream().anyMatch(Link::isHeard);
         var _ = choose(known);
-        for (int link = 0; link < connections.size(); link++) {
+        var onFirst = connections.getFirst();
+        for (var connection : connections) {
             // An earlier release listens on the first link only.
-            if (isHeard && (link == 0 || !connections.getFirst().isToEarlierRelease())) {
-                connections.get(link).tick();
+            if (isHeard && (connection.equals(onFirst) || !onFirst.isToEarlierRelease())) {
+                connection.tick();
             } else {
-                connections.get(link).forget();
+                connection.forget();
             }
         }
     }
 
     Link.Passage passage(int link) {
-        return link < connections.size() ? connections.get(link).passage() : Link.Passage.UNKNOWN;
+        var all = List.copyOf(connections);
+        return link < all.size() ? all.get(link).passage() : Link.Passage.UNKNOWN;
     }
 
     void disconnect() {

@@ -14,6 +14,7 @@ import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
 
@@ -27,7 +28,7 @@ public final class PeerTransport implements RpcType {
     }
 
     /** @param gates gets each caller's certificates; none without TLS */
-    record Endpoint(HostPort listen, KnownLinks links, Optional<SSLContext> tls,
+    record Endpoint(HostPort listen, KnownLinks links, ErrandTaker errands, Optional<SSLContext> tls,
             Function<List<X509Certificate>, Gate> gates) {
 
         Parameters asParameters() {

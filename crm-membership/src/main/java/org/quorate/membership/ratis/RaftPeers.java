@@ -145,7 +145,9 @@ final class RaftPeers {
         }
         @Nullable
         Throwable why = reply != null ? reply.getException() : failure;
-        return new PeerChange.NotChanged(why == null ? "no reason given" : why.toString());
+        return new PeerChange.NotChanged(why == null
+                ? "no reason given"
+                : why.toString().replaceAll("[\\w.]+Exception: ", ""));
     }
 
     private static CompletionStage<PeerChange> notChanged(String why) {

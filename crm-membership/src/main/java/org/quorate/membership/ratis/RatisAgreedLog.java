@@ -3,8 +3,10 @@ package org.quorate.membership.ratis;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -108,7 +110,7 @@ public final class RatisAgreedLog implements LogControl {
             var machine = new RatisStateMachine(state, listener,
                     new RatisStateMachine.Life(clientId, token, mark, opening.from(), warrant,
                             opening.broken()));
-            var parameters = new PeerTransport.Endpoint(settings.listen(), listener.links(), tls,
+            var parameters = new PeerTransport.Endpoint(settings.listen(), listener.links(), listener, tls,
                     shown -> filter.gate(shown, machine::isClosing)).asParameters();
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
@@ -216,6 +218,10 @@ public final class RatisAgreedLog implements LogControl {
     public Link tested(Link link) {
         return peers.idOf(link.peer()).map(peer -> link.withLog(connections.passage(peer, link.number())))
                 .orElse(link);
+    }
+
+    public Optional<CompletableFuture<byte[]>> give(NodeName node, byte[] errand) {
+        return peers.idOf(node).flatMap(peer -> connections.give(peer, errand));
     }
 
     @Override

@@ -68,6 +68,10 @@ final class TestedConnection {
         return reply;
     }
 
+    CompletableFuture<byte[]> give(byte[] errand) {
+        return client.call(ErrandMethod.GRPC, errand);
+    }
+
     void tick() {
         ticksSinceTest++;
         if (isAwaited) {

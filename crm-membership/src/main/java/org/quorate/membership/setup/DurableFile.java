@@ -25,6 +25,14 @@ public final class DurableFile {
         replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Like {@link #replace}, for an operator's file. It keeps its owner, its mode, and the links to it. */
+    public static void edit(Path file, String text) throws IOException {
+        var real = file.toRealPath();
+        Files.copy(real, real.resolveSibling(real.getFileName() + ".new"), StandardCopyOption.COPY_ATTRIBUTES,
+                StandardCopyOption.REPLACE_EXISTING);
+        replace(real, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Returns when the new content is on disk. A failure leaves no temporary file. */
     public static void replace(Path file, byte[] content) throws IOException {
         var successor = file.resolveSibling(file.getFileName() + ".new");

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,5 +199,20 @@ class KeyRotationTest {
                 .anyMatch(notice -> notice.contains("heartbeats from node n2")));
         assertThat(thief.submit("mine", Duration.ofSeconds(1))).isNotInstanceOf(Submission.Agreed.class);
         assertThat(thief.state().lines()).doesNotContain("secret");
+    }
+
+    @Test
+    void aRestrictedArbiterTakesErrandsButGivesNone() throws IOException {
+        rotate(ARBITER);
+        cluster.running.values()
+                .forEach(node -> node.membership().takeErrandsWith(CompletableFuture::completedFuture));
+        var errand = "stop".getBytes(UTF_8);
+
+        await().atMost(TestCluster.LIMIT).untilAsserted(() -> {
+            assertThat(node(N1).membership().give(ARBITER, errand)).succeedsWithin(TestCluster.LIMIT)
+                    .isEqualTo(errand);
+            assertThat(node(ARBITER).membership().give(N1, errand)).failsWithin(TestCluster.LIMIT)
+                    .withThrowableThat().withMessageContaining("gives no errand");
+        });
     }
 }

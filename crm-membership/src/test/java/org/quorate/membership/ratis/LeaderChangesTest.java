@@ -23,6 +23,7 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
@@ -118,7 +119,8 @@ class LeaderChangesTest {
                         : RaftPeers.atSetUp(settings, marker(node)))
                 .setProperties(properties)
                 .setParameters(
-                        new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, Optional.empty(),
+                        new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+                                Optional.empty(),
                                 _ -> _ -> Optional.empty()).asParameters())
                 .setStateMachine(new BaseStateMachine()).setOption(RaftStorage.StartupOption.FORMAT).build();
         server.start();

@@ -23,6 +23,7 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
@@ -50,7 +51,8 @@ final class LoneFollower {
     RaftServer open(Path data, StateMachine machine) throws IOException {
         var self = new NodeName("follower");
         var settings = new LogSettings(self, new TreeMap<>(Map.of(self, address)), data, Timings.DEFAULT);
-        var parameters = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, Optional.empty(),
+        var parameters = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+                Optional.empty(),
                 _ -> _ -> Optional.empty()).asParameters();
         return RaftServer.newBuilder().setServerId(follower.getId()).setGroup(group)
                 .setProperties(RaftOptions.of(settings, Duration.ofSeconds(1))).setParameters(parameters)

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
@@ -197,7 +198,8 @@ class MixedTransportsTest {
             properties.set("raft.grpc.server.heartbeat.channel", "false");
             properties.set("raft.client.rpc.request.timeout", LIMIT.toSeconds() + "s");
         }
-        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, Optional.empty(),
+        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+                Optional.empty(),
                 _ -> _ -> refusals.getAndDecrement() > 0 ? Optional.of("not now") : Optional.empty());
         var server = RaftServer.newBuilder().setServerId(peer(node).getId())
                 .setGroup(RaftGroup.valueOf(group, peers)).setProperties(properties)

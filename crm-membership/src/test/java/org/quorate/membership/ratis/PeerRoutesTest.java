@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
@@ -36,7 +37,8 @@ class PeerRoutesTest {
     private final Map<Integer, Integer> longestAnswered = new ConcurrentHashMap<>();
     private volatile boolean knowsTests = true;
     private final PeerRoutes routes = new PeerRoutes(first,
-            new PeerTransport.Endpoint(first, KnownLinks.NONE, Optional.empty(), _ -> _ -> Optional.empty()),
+            new PeerTransport.Endpoint(first, KnownLinks.NONE, ErrandTaker.NOBODY,
+                    Optional.empty(), _ -> _ -> Optional.empty()),
             () -> List.of(link(0), link(1)));
 
     private Link link(int number) {

@@ -21,7 +21,7 @@ import org.quorate.status.QuorumStatus;
 final class ClusterLevel implements Level {
 
     /** The timeout for a restart, which waits for running operations. */
-    private static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
+    static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
     /** How often a long wait for the daemon says what it waits for. */
     private static final Duration REPORT_EVERY = Duration.ofMinutes(1);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
@@ -83,6 +83,7 @@ final class ClusterLevel implements Level {
         all.addAll(new RemoteCommands(session).commands());
         all.addAll(new VoterCommands(session).commands());
         all.addAll(new KeyCommands(session).commands());
+        all.add(new LinkCommand(session).command());
         commands = List.copyOf(all);
     }
 

@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.quorate.model.Durations;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;
@@ -18,15 +22,19 @@ final class ClusterServices {
     private static final Duration MARGIN = Duration.ofSeconds(90);
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
 
+    private static final Duration LOOK = Duration.ofMillis(200);
+
     private final Session session;
     private final Duration limit;
     private final Hosts hosts;
+    private final Errands errands;
 
     /** @param limit how long one node may take to leave */
     ClusterServices(Session session, Duration limit) {
         this.session = session;
         this.limit = limit;
         this.hosts = new Hosts(session, limit.plus(MARGIN));
+        this.errands = new Errands(session, hosts, limit.plus(MARGIN));
     }
 
     /** Whether the command has {@code --all} or nodes. Refuses both together. */
@@ -52,9 +60,37 @@ final class ClusterServices {
     void restart(List<String> named) {
         var time = Durations.text(limit);
         for (var node : selfLast(named)) {
-            hosts.report(List.of(hosts.run(node, hosts.crm("cluster", "restart", "--timeout", time) + " && "
-                    + hosts.crm("cluster", "wait", "--timeout", time))));
+            awaitEarlierRestart();
+            long before = session.status(STATUS_LIMIT).map(status -> incarnation(status, node)).orElse(0L);
+            hosts.report(List.of(errands.end(node,
+                    status -> Optional.of("quorated is running")
+                            .filter(_ -> incarnation(status, node) > before),
+                    "cluster", "restart", "--timeout", time)));
+            errands.ask(node, "cluster", "wait", "--timeout", time).orRefuse();
         }
+    }
+
+    /** An interrupted command may have left a node in its restart, and two at once can cost the quorum. */
+    private void awaitEarlierRestart() {
+        long deadline = System.nanoTime() + Command.NodeRestarting.WINDOW.toNanos();
+        while (session.status(STATUS_LIMIT).stream().flatMap(status -> status.nodes().stream())
+                .anyMatch(node -> node.is(NodeStatus.Presence.RESTARTING))) {
+            if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0) {
+                throw Refusal.because("an earlier restart has not ended; see: crm status");
+            }
+            LockSupport.parkNanos(LOOK.toNanos());
+        }
+    }
+
+    private static long incarnation(ClusterStatus status, String node) {
+        return status.node(node).flatMap(NodeLine::life).map(NodeLine.Life::incarnation).orElse(0L);
+    }
+
+    /** A node that ends without a quorum cannot record that it has left. */
+    private static Optional<String> departure(ClusterStatus status, String node) {
+        return status.node(node).filter(line -> !line.isUp()).map(line -> line.is(NodeStatus.Presence.LEFT)
+                ? node + " has left the cluster"
+                : node + " was told to stop, and is no longer heard");
     }
 
     void stop(List<String> named) {
@@ -64,8 +100,9 @@ final class ClusterServices {
     /** @param options the options for each node's own {@code cluster stop} */
     void stop(List<String> named, List<String> options) {
         var nodes = new ArrayList<>(selfLast(named));
-        for (var probe : hosts.runOnAll(List.copyOf(nodes), hosts.crm("cluster", "status"))) {
-            if (probe.error().contains(Replies.NOT_RUNNING)) {
+        for (var node : List.copyOf(nodes)) {
+            var probe = errands.ask(node, "cluster", "status");
+            if (probe.error().contains(Replies.NOT_RUNNING) || (probe.exit() != 0 && hasLeft(node))) {
                 session.say(Replies.NOT_RUNNING + " on " + probe.host());
                 nodes.remove(probe.host());
             } else {
@@ -78,8 +115,14 @@ final class ClusterServices {
         var words = new ArrayList<>(List.of("cluster", "stop"));
         words.addAll(options);
         for (var node : nodes) {
-            hosts.report(List.of(hosts.run(node, hosts.crm(words.toArray(String[]::new)))));
+            hosts.report(List.of(
+                    errands.end(node, status -> departure(status, node), words.toArray(String[]::new))));
         }
+    }
+
+    private boolean hasLeft(String node) {
+        return session.status(STATUS_LIMIT).flatMap(status -> status.node(node))
+                .filter(line -> line.is(NodeStatus.Presence.LEFT)).isPresent();
     }
 
     /**

@@ -57,7 +57,7 @@ record NodeFiles(Session session, ReportOptions options) {
                 Json.object().put("files", Json.texts(files)).put("missing", Json.texts(missing)).done());
     }
 
-    /** Collects the files of another node through ssh. */
+    /** Collects the files of another node. An option for ssh asks for that way. */
     JsonAt of(String node) throws IOException {
         var words = new ArrayList<>(List.of("report", ReportOptions.NODE_FILES, "-f",
                 options.from().toString(), "-t", options.until().toString()));
@@ -73,7 +73,10 @@ record NodeFiles(Session session, ReportOptions options) {
         }
         var hosts = new Hosts(session, ssh);
         var login = options.has("-u") ? options.all("-u").getLast() + "@" + node : node;
-        var finished = hosts.run(login, hosts.crm(words.toArray(String[]::new)));
+        var command = words.toArray(String[]::new);
+        var finished = login.equals(node) && ssh.isEmpty()
+                ? new Errands(session, hosts, session.options().limit()).ask(node, command)
+                : hosts.run(login, hosts.crm(command));
         if (finished.exit() != 0) {
             throw new IOException("ssh exited with " + finished.exit() + ": " + finished.error().strip());
         }

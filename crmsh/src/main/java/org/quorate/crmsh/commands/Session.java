@@ -260,6 +260,11 @@ public final class Session implements AutoCloseable {
         return get("/v1/status");
     }
 
+    /** The status as soon as it has changed, and at the latest after a second. */
+    ClusterStatus nextStatus(ClusterStatus known) {
+        return StatusJson.status(get("/v1/status?since=" + known.source().revision() + "&limit=1s"));
+    }
+
     void requireCluster() {
         if (cibFile.isPresent()) {
             throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,17 @@ final class Vocabulary {
     /** Empty for an unknown word. Refuses an ambiguous one. */
     Optional<Meaning> find(String word) {
         var found = byNameOrPrefix(word);
-        return found.isPresent() ? found : only(word, Names.withSubsequence(word, names()));
+        return found.isPresent() || isScrambled(word)
+                ? found
+                : only(word, Names.withSubsequence(word, names()));
+    }
+
+    /** "restrat" is a mistyped restart, although its letters are a subsequence of restrict-arbiter. */
+    private boolean isScrambled(String word) {
+        return Suggestion.nearest(word, names())
+                .filter(name -> Arrays.equals(name.chars().sorted().toArray(),
+                        word.chars().sorted().toArray()))
+                .isPresent();
     }
 
     /** Whether a word that {@link #find} resolves matches only as a subsequence. */

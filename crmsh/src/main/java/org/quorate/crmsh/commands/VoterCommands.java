@@ -1,17 +1,16 @@
 package org.quorate.crmsh.commands;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.codec.VotersJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Suggestion;
 import org.quorate.state.Voter;
 import org.quorate.status.NodeLine;
@@ -22,6 +21,8 @@ final class VoterCommands {
 
     private static final String PATH = "/v1/cluster/voters";
     private static final String ARBITER = "arbiter";
+
+    private static final Duration SETTLING = Duration.ofSeconds(10);
 
     private final Session session;
 
@@ -79,7 +80,7 @@ final class VoterCommands {
         names.forEach(VoterCommands::checkName);
         for (var name : names) {
             if (!name.equals(names.getFirst())) {
-                awaitSettledVoters();
+                awaitSettledVoters(session.options().limit());
             }
             if (options.has("--force")) {
                 stopForRemoval(name);
@@ -107,19 +108,21 @@ final class VoterCommands {
      * Waits until the previous voter change has settled, because voters change one at a time. After a timeout
      * the daemon refuses the next change and gives the reason.
      */
-    private void awaitSettledVoters() {
-        long deadline = System.nanoTime() + session.options().limit().toNanos();
+    private boolean awaitSettledVoters(Duration limit) {
+        long deadline = System.nanoTime() + limit.toNanos();
         var status = session.clusterStatus();
         while (status.quorum().isSettling() && System.nanoTime() < deadline) {
-            status = StatusJson
-                    .status(session.get("/v1/status?since=" + status.source().revision() + "&limit=1s"));
+            status = session.nextStatus(status);
         }
+        return !status.quorum().isSettling();
     }
 
     private void remove(String name) {
         QuorumForecast.tell(session, QuorumForecast.afterRemovalOf(name, session.status()));
         session.api().post(PATH, request("remove", name));
-        session.say("node " + name + " is no longer a voter; crm cluster status says when that has settled");
+        session.say("node " + name + " is no longer a voter" + (awaitSettledVoters(SETTLING)
+                ? ""
+                : "; if it runs, leave it on until crm cluster status says that this has settled"));
     }
 
     private void replace(Arguments arguments) {
@@ -135,7 +138,7 @@ final class VoterCommands {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
             if (arguments.size() > 1) {
                 session.say("  in /etc/quorate/quorated.conf: "
-                        + "peer." + name + " = " + peer(voter));
+                        + "peer." + name + " = " + voter.setting());
             }
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
@@ -153,12 +156,7 @@ final class VoterCommands {
 
     private static String setUp(Voter voter) {
         return "quorated setup --join " + voter.name() + " --number " + voter.number()
-                + " --out DIR " + peer(voter);
-    }
-
-    /** The value of a voter's {@code peer} line in the settings. */
-    private static String peer(Voter voter) {
-        return EnumWords.word(voter.kind()) + " " + voter.log() + " " + String.join(" ", voter.heartbeats());
+                + " --out DIR " + voter.setting();
     }
 
     private static Optional<Voter> awaited(JsonAt said) {

@@ -38,4 +38,11 @@ class AbbreviationNoteTest extends ShellOnFakeDaemon {
         assertThat(screen.out).containsExactly("group g a");
         assertThat(screen.err).singleElement().asString().startsWith("error: ");
     }
+
+    @Test
+    void swappedLettersAbbreviateNoOtherCommand() {
+        oneShot("cluster restrat");
+
+        assertThat(screen.err).singleElement().asString().endsWith("did you mean 'restart'?");
+    }
 }
