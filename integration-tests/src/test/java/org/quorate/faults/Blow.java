@@ -18,7 +18,9 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
         // Processes.
         DAEMON_STALLED, DAEMON_KILLED, GUARDIAN_STALLED, GUARDIAN_KILLED, BOTH_KILLED,
         // The machine.
-        POWER_LOSS, RESTORED, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY;
+        POWER_LOSS, RESTORED, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
+        /** The first of two links fails for all nodes. {@link Variation} draws it. */
+        FIRST_NETWORK_LOST;
 
         boolean hitsDaemon() {
             return this == DAEMON_STALLED || this == DAEMON_KILLED || this == BOTH_KILLED;
@@ -66,7 +68,7 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
     @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + switch (kind) {
-            case BLACKOUT -> "";
+            case BLACKOUT, FIRST_NETWORK_LOST -> "";
             case LOSS -> " of " + amount + " % at " + node;
             case FLAPPING -> " every " + amount + " ms at " + node;
             case CLOCK_STEP -> " of " + amount + " min at " + node;

@@ -23,7 +23,7 @@ final class CanaryCluster extends StormCluster {
     /** The programs and traces. All nodes and the lab's holder see it. */
     static final String FOLDER = NamespaceLab.SHARED + "/storm";
     private static final List<String> PROGRAMS = List.of("canary.pl", "addresses.pl", "wire.pl", "unit.pl",
-            "evict.pl", "bad-disk.c", "boot.sh");
+            "monitor.pl", "evict.pl", "bad-disk.c", "boot.sh");
     /** More than the signs of five seconds, in bytes. */
     private static final int RECENT = 1 << 20;
 
@@ -44,7 +44,8 @@ final class CanaryCluster extends StormCluster {
         if (!lab().hasCgroups()) {
             throw new IOException("a storm needs root and a writable cgroup v2 mount");
         }
-        lab().runInHolder("mkdir " + FOLDER + "; cd " + FOLDER + "; touch signs daemons; chmod 666 signs");
+        lab().runInHolder("mkdir " + FOLDER + "; cd " + FOLDER + "; touch signs daemons verdicts;"
+                + " chmod 666 signs");
         for (var program : PROGRAMS) {
             Files.writeString(file(program), BundledScript.of(CanaryCluster.class, program));
         }
@@ -56,6 +57,9 @@ final class CanaryCluster extends StormCluster {
                             + " -DSYNC_MS=" + syncMs);
         }
         for (var node : lab().nodes()) {
+            var settings = node.seenFromHere(settings(node));
+            Files.writeString(settings,
+                    round.machine().withAllLinks(Files.readString(settings)) + "metrics = 127.0.0.1:7485\n");
             node.kill9();
             lab().runInHolder("cd " + data(node) + "; mount -t tmpfs -o size=48m,mode=700 data \"$PWD\";"
                     + " cp -a . \"$PWD\"");
@@ -95,6 +99,9 @@ final class CanaryCluster extends StormCluster {
                 .filter(trait -> isFirst || trait != Trait.BUSY).map(Trait::name).toList());
         if (isFirst && round.machine().has(Trait.EVICTING)) {
             words.add("PAGES=" + pages);
+        }
+        if (round.machine().has(Trait.TWO_LINKS)) {
+            words.add("SECOND=" + node.address().replace(StormMachine.FIRST, StormMachine.SECOND));
         }
         if (hasBadDisk() && lab().nodes().contains(node)) {
             words.add("BAD_DISK");
@@ -163,7 +170,9 @@ final class CanaryCluster extends StormCluster {
     @Override
     void keep(Path folder) throws IOException {
         super.keep(folder);
-        Files.writeString(folder.resolve("wire"), trace("wire"));
+        for (var name : List.of("wire", "verdicts")) {
+            Files.writeString(folder.resolve(name), trace(name));
+        }
     }
 
     @Override

@@ -8,8 +8,9 @@ import java.util.Locale;
  *
  * @param target a resource for a move or a deletion, and otherwise a node
  * @param at from the beginning of the storm
+ * @param ctrlC when the first {@code crm} command is interrupted, to be typed again; zero for never
  */
-record Chore(Kind kind, String target, Duration at) {
+record Chore(Kind kind, String target, Duration at, Duration ctrlC) {
 
     enum Kind {
 
@@ -24,6 +25,10 @@ record Chore(Kind kind, String target, Duration at) {
     /** The machine that joins as an arbiter: the lab's client. */
     static final String NEWCOMER = "client";
 
+    Chore(Kind kind, String target, Duration at) {
+        this(kind, target, at, Duration.ZERO);
+    }
+
     boolean restarts(String node) {
         return kind == Kind.UPGRADE || is(Kind.RESTART, node);
     }
@@ -37,6 +42,6 @@ record Chore(Kind kind, String target, Duration at) {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + switch (kind) {
             case MOVE, STANDBY, MAINTENANCE, RESTART, DELETE -> " " + target;
             case NOTHING, ROTATE_KEYS, JOIN, UPGRADE -> "";
-        };
+        } + (ctrlC.isZero() ? "" : ", with Ctrl-C");
     }
 }

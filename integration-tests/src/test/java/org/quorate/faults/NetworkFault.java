@@ -36,7 +36,8 @@ sealed interface NetworkFault extends Fault {
         @Override
         default void strike(ClusterUnderTest test, LabNode victim) throws IOException {
             var rules = matches(test, victim, "to-" + victim.name()).stream()
-                    .map(match -> "ether type != arp " + match + " drop;").collect(Collectors.joining(" "));
+                    .map(match -> (match.startsWith("ip ") ? "" : "ether type != arp ") + match + " drop;")
+                    .collect(Collectors.joining(" "));
             ((NamespaceLab) test.lab()).runInHolder("echo 'table bridge " + table(victim)
                     + " { chain lost { type filter hook forward priority 0; " + rules + " }; }' | nft -f -");
         }
@@ -61,6 +62,15 @@ sealed interface NetworkFault extends Fault {
         @Override
         public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
             return List.of("");
+        }
+    }
+
+    /** No packet of the first link passes the switch, whoever the victim is. */
+    record FirstNetworkLost() implements Dropping {
+
+        @Override
+        public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
+            return List.of("ip daddr " + StormMachine.FIRST + "0/24");
         }
     }
 

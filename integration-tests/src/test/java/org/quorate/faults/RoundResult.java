@@ -4,10 +4,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** What the three judges say of a round, and its story. */
+/** What the judges say of a round, and its story. */
 final class RoundResult {
 
     /** One event of the story. */
@@ -24,15 +25,23 @@ final class RoundResult {
     private final List<String> twoOwners;
     private final List<String> harm;
     private final List<String> unhealed;
+    private final List<String> untruths;
+    private final OptionalLong alarm;
     private final OptionalLong margin;
     private final long healing;
 
-    /** @param healing the microseconds from the end of the faults until the third judge stopped looking */
-    RoundResult(RoundRecord seen, String logBefore, List<Line> told, List<String> unhealed, long healing) {
+    /** @param took the microseconds from the end of the faults until the third judge stopped looking */
+    record Healing(long took, List<String> objections) {}
+
+    RoundResult(RoundRecord seen, String logBefore, List<Line> told, Healing healing,
+            Optional<Testimony> testimony) {
         this.seen = seen;
         this.told = List.copyOf(told);
-        this.unhealed = List.copyOf(unhealed);
-        this.healing = healing;
+        this.unhealed = List.copyOf(healing.objections());
+        this.healing = healing.took();
+        var fourth = testimony.map(said -> new TruthJudge(seen, said));
+        untruths = fourth.map(TruthJudge::objections).orElse(List.of());
+        alarm = fourth.map(TruthJudge::firstAlarm).orElse(OptionalLong.empty());
         first = new OneOwnerJudge(seen, logBefore);
         twoOwners = first.objections();
         margin = first.leastMargin();
@@ -51,6 +60,10 @@ final class RoundResult {
         return unhealed;
     }
 
+    List<String> untruths() {
+        return untruths;
+    }
+
     OptionalLong margin() {
         return margin;
     }
@@ -64,7 +77,7 @@ final class RoundResult {
     }
 
     boolean hasPassed() {
-        return twoOwners.isEmpty() && harm.isEmpty() && unhealed.isEmpty();
+        return twoOwners.isEmpty() && harm.isEmpty() && unhealed.isEmpty() && untruths.isEmpty();
     }
 
     Path folder() {
@@ -76,6 +89,7 @@ final class RoundResult {
         return hasPassed()
                 ? "ok " + seen.round() + "; healed in " + Micros.asSeconds(healing)
                         + (margin.isPresent() ? "; margin " + Micros.asSeconds(margin.getAsLong()) : "")
+                        + (alarm.isPresent() ? "; alarm after " + Micros.asSeconds(alarm.getAsLong()) : "")
                 : story();
     }
 
@@ -84,7 +98,7 @@ final class RoundResult {
         events().stream().sorted(Comparator.comparingLong(Line::at))
                 .forEach(line -> text.append(String.format("%12s  %s%n", seen.when(line.at), line.text)));
         return text + verdict("One owner", twoOwners) + verdict("No harm", harm)
-                + verdict("It heals", unhealed)
+                + verdict("It heals", unhealed) + verdict("Truth", untruths)
                 + "Traces and logs: " + folder() + " (0 s is " + seen.storm().from()
                 + " in the traces)\nRepeat: "
                 + seen.round().command() + "\n";

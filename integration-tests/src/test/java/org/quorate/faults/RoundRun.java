@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -22,12 +23,16 @@ import org.quorate.faults.RoundResult.Line;
 final class RoundRun {
 
     private static final Duration CALL = Duration.ofSeconds(5);
+    /** The length of a round without a fault. */
+    private static final Duration CALM = Duration.ofSeconds(12);
     private static final Pattern SETTLED = Pattern.compile("\"settled\": ?true");
     private static final Pattern ABSENT = Pattern.compile("\"presence\": ?\"(?!member)");
 
     private final StormRound round;
     private final StormCluster cluster;
     private final StormOperator operator;
+    /** Virtual machines and scripted rounds have no processor to spare for the monitors. */
+    private final Optional<Hearing> hearing;
     private final List<Line> lines = new CopyOnWriteArrayList<>();
     private final List<Struck> blows = new CopyOnWriteArrayList<>();
     private volatile Period chore = new Period(RoundRecord.NEVER, RoundRecord.NEVER);
@@ -39,6 +44,9 @@ final class RoundRun {
         this.round = round;
         this.cluster = cluster;
         operator = new StormOperator(cluster, round, this::tell);
+        hearing = cluster instanceof CanaryCluster canaries && round.seed() != StormRound.SCRIPTED
+                ? Optional.of(new Hearing(canaries, round))
+                : Optional.empty();
     }
 
     /** Plays a round on the product as it is. */
@@ -80,6 +88,9 @@ final class RoundRun {
                 unhealed = takeSnapshot(blow);
             }
         }
+        if (unhealed.isEmpty() && hearing.isPresent()) {
+            unhealed = hearing.get().begin();
+        }
         var logBefore = cluster.logOf("n2");
         long begun = Micros.now();
         long calm = begun;
@@ -93,6 +104,14 @@ final class RoundRun {
             tell("the faults are over");
             unhealed = await(healing, this::recover);
         }
+        return judge(begun, Micros.now() - calm, logBefore, unhealed);
+    }
+
+    private RoundResult judge(long begun, long healing, String logBefore, List<String> unhealed)
+            throws IOException {
+        Optional<Testimony> testimony = hearing.isPresent()
+                ? Optional.of(hearing.get().end(unhealed.isEmpty() ? hearing.get().awaitReturn() : List.of()))
+                : Optional.empty();
         var storm = new Period(begun, Micros.now());
         var seen = new RoundRecord(round, storm, List.copyOf(blows), chore,
                 cluster.shots().stream().filter(shot -> shot.at() > created).toList(),
@@ -100,7 +119,8 @@ final class RoundRun {
                         .filter(run -> run.ended() > judgedFrom).toList(),
                 cluster.wire(),
                 Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
-        var result = new RoundResult(seen, logBefore, lines, unhealed, storm.until() - calm);
+        var result = new RoundResult(seen, logBefore, lines, new RoundResult.Healing(healing, unhealed),
+                testimony);
         // A scripted round has checks of its own, which come later.
         if (!result.hasPassed() || round.seed() == StormRound.SCRIPTED) {
             cluster.keep(result.folder());
@@ -160,10 +180,16 @@ final class RoundRun {
                 faults.add(threads
                         .submit(after(round.blows().get(i).at(), () -> blows.addAll(striker.strike()))));
             }
+            if (strikers.isEmpty()) {
+                faults.add(threads.submit(after(CALM, () -> true)));
+            }
             var work = threads.submit(after(round.chore().at(), this::doChore));
             // A bad disk and a cut of the log show only when something is written.
             while (!faults.stream().allMatch(Future::isDone)) {
-                commit(cluster.lab().node("n2"), Duration.ofSeconds(round.machine().slowness()));
+                long tried = Micros.now();
+                boolean isDone = commit(cluster.lab().node("n2"),
+                        Duration.ofSeconds(round.machine().slowness()));
+                hearing.ifPresent(notes -> notes.tried(tried, isDone));
                 pause();
             }
             for (var fault : faults) {

@@ -37,6 +37,8 @@ class StormIT {
             """;
     /** The daemon and the guardian are late, because their times are twice those of the manual. */
     private static final String LATE = "property failure-detection=1s\n";
+    /** The verdict is OK again after the monitor's lie, and so hides the service that was never started. */
+    private static final String FORGETFUL = "rsc_defaults failure-timeout=2s\n";
 
     @BeforeAll
     static void needsRoot() {
@@ -69,13 +71,14 @@ class StormIT {
         var round = new StormRound(0, StormShape.THREE, new StormMachine(0, 4, List.of()), List.of(stall),
                 new Chore(Chore.Kind.NOTHING, "", Duration.ZERO));
 
-        var result = RoundRun.play(round, StormIT::plantLyingAgent, LATE, Duration.ofSeconds(4));
+        var result = RoundRun.play(round, StormIT::plantLyingAgent, LATE + FORGETFUL, Duration.ofSeconds(15));
 
         assertThat(result.twoOwners()).as(result.story())
                 .anyMatch(
                         line -> line.matches("web ran on n1 until .*, but another node may start it at .*"));
         assertThat(result.harm()).as(result.story()).anyMatch(line -> line.startsWith("other ended on n2"));
         assertThat(result.unhealed()).as(result.story()).contains("job runs nowhere");
+        assertThat(result.untruths()).as(result.story()).anyMatch(line -> line.endsWith("but job was down"));
         assertThat(result.story()).contains("FAULT daemon stalled at n1",
                 "Repeat: ./verify --storm 0 --from 0");
     }

@@ -3,6 +3,7 @@ package org.quorate.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -20,9 +21,14 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
         /** Each sync of a log takes {@link StormMachine#SLOW_SYNC} longer. */
         SLOW_DISK, NO_REAL_TIME, NO_CGROUP,
         /** The data nodes have kernels of their own, and run MySQL on DRBD. No seed draws this. */
-        VIRTUAL
+        VIRTUAL,
+        /** The second link is another subnet on the same wire. {@link Variation} draws it. */
+        TWO_LINKS
     }
 
+    /** How the addresses on each link begin. */
+    static final String FIRST = "10.77.0.";
+    static final String SECOND = "10.78.0.";
     static final Duration SLOW_SYNC = Duration.ofMillis(100);
     /** Such a machine has one processor, so its daemon takes no real-time priority. */
     static final StormMachine OF_A_DATABASE = new StormMachine(0, 2,
@@ -34,6 +40,13 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     boolean has(Trait trait) {
         return traits.contains(trait);
+    }
+
+    /** Puts the heartbeat address of the second link behind each of the first, if there are two. */
+    String withAllLinks(String addresses) {
+        return has(Trait.TWO_LINKS)
+                ? addresses.replaceAll(Pattern.quote(FIRST) + "(\\d+:7481)", "$0 " + SECOND + "$1")
+                : addresses;
     }
 
     boolean isVirtual() {

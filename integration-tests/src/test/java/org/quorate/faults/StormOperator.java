@@ -32,6 +32,7 @@ final class StormOperator {
     private Optional<String> setUp = Optional.empty();
     private Optional<String> rejoin = Optional.empty();
     private boolean hasRejoined;
+    private boolean hasInterrupted;
 
     StormOperator(StormCluster cluster, StormRound round, Consumer<String> story) {
         this.cluster = cluster;
@@ -123,12 +124,13 @@ final class StormOperator {
     private boolean join() throws IOException {
         var newcomer = cluster.lab().client();
         if (setUp.isEmpty()) {
-            var said = crm("cluster", "add", Chore.NEWCOMER, "arbiter", newcomer.address() + ":7480",
-                    newcomer.address() + ":7481").text();
+            var place = round.machine()
+                    .withAllLinks("arbiter " + newcomer.address() + ":7480 " + newcomer.address() + ":7481");
+            var said = crm(("cluster add " + Chore.NEWCOMER + " " + place).split(" ", -1)).text();
             // An answer that was lost may have added it.
             setUp = said.contains("already")
-                    ? Optional.of("quorated setup --join " + Chore.NEWCOMER + " --number 1 --out DIR arbiter "
-                            + newcomer.address() + ":7480 " + newcomer.address() + ":7481")
+                    ? Optional
+                            .of("quorated setup --join " + Chore.NEWCOMER + " --number 1 --out DIR " + place)
                     : find(SET_UP, said);
         }
         if (setUp.isEmpty()) {
@@ -217,6 +219,12 @@ final class StormOperator {
     private Output crm(String... words) {
         var command = new ArrayList<>(List.of("crm"));
         command.addAll(List.of(words));
+        if (!hasInterrupted && chore.ctrlC().isPositive()) {
+            hasInterrupted = true;
+            var brief = new ArrayList<>(List.of("timeout", "--signal=INT", chore.ctrlC().toMillis() + "e-3"));
+            brief.addAll(command);
+            tell(desk(), String.join(" ", command) + " ^C", cluster.type(desk(), patience, brief));
+        }
         var said = cluster.type(desk(), patience, command);
         tell(desk(), String.join(" ", command), said);
         return said;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -33,9 +34,11 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         var machine = new StormMachine(oneOf(dice, List.of(0, 0, 0, 300, 1000, 5000)),
                 oneOf(dice, List.of(1, 8, 8, 8, 8, 8, 30, 200)),
                 Stream.of(StormMachine.Trait.values())
-                        .filter(trait -> trait != StormMachine.Trait.VIRTUAL && dice.nextInt(7) == 0)
+                        .filter(trait -> trait != StormMachine.Trait.VIRTUAL
+                                && trait != StormMachine.Trait.TWO_LINKS
+                                && dice.nextInt(7) == 0)
                         .toList());
-        return draw(seed, shape, machine, dice);
+        return Variation.of(draw(seed, shape, machine, dice), dice);
     }
 
     static StormRound drawForDatabase(long seed, StormShape shape) {
@@ -59,8 +62,9 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     }
 
     private static Blow blow(SplittableRandom dice, StormShape shape, StormMachine machine, Duration at) {
-        var kind = oneOf(dice, Stream.of(Blow.Kind.values())
-                .filter(each -> !machine.isVirtual() || each.reachesVirtualMachines()).toList());
+        var kind = oneOf(dice,
+                Stream.of(Blow.Kind.values()).filter(each -> each != Blow.Kind.FIRST_NETWORK_LOST)
+                        .filter(each -> !machine.isVirtual() || each.reachesVirtualMachines()).toList());
         var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
         int lengthMs = switch (kind) {
             case LOSS, FLAPPING, TCP_CUT, LARGE_PACKETS_CUT, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
@@ -126,6 +130,12 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     /** Whether it has one and the same fault several times, which then come one after the other. */
     boolean isSeries() {
         return blows.size() > 1 && Set.copyOf(blows).size() == 1;
+    }
+
+    /** Its fault, if that is all that happens. */
+    Optional<Blow> onlyBlow() {
+        return blows.stream().findFirst()
+                .filter(_ -> blows.size() == 1 && chore.kind() == Chore.Kind.NOTHING);
     }
 
     boolean hasRestart() {

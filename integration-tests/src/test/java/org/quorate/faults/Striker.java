@@ -40,6 +40,7 @@ final class Striker {
     List<Struck> strike() throws IOException {
         return switch (blow.kind()) {
             case BLACKOUT -> hold(new NetworkFault.Blackout());
+            case FIRST_NETWORK_LOST -> hold(new NetworkFault.FirstNetworkLost());
             case SILENCE -> hold(new NetworkFault.Silenced());
             case DEAF -> hold(new NetworkFault.Deaf());
             case MUTE -> hold(new NetworkFault.Mute());

@@ -1,4 +1,5 @@
-# Boots a node of a storm: NODE HOME CROWD [TRAIT...]. The traits are those of StormMachine, BAD_DISK and PAGES=FOLDER.
+# Boots a node of a storm: NODE HOME CROWD [TRAIT...]. The traits are those of StormMachine, BAD_DISK, PAGES=FOLDER
+# and SECOND=ADDRESS.
 # shellcheck shell=sh
 set -e
 node=$1 home=$2 crowd=$3
@@ -17,6 +18,7 @@ through=
 for trait in "$@"; do
     case $trait in
     BUSY) for _ in $(seq $((2 * $(nproc)))); do setsid sh -c 'while :; do :; done' & done ;;
+    SECOND=*) ip address add "${trait#*=}/24" dev eth0 ;;
     NO_CGROUP) umount /sys/fs/cgroup ;;
     NO_REAL_TIME) through="$through prlimit --rtprio=0 --nice=0 setpriv --bounding-set=-sys_nice" ;;
     BAD_DISK) through="$through env LD_PRELOAD=$storm/bad-disk.so" ;;
@@ -36,6 +38,7 @@ for trait in "$@"; do
 done
 setsid perl -e 'for (1 .. shift) { fork // die "cannot fork: $!" or sleep }' "$crowd"
 setsid perl $storm/addresses.pl $storm/signs "$node" address=10.77.0.100 gateway=10.77.0.101 &
+setsid perl $storm/monitor.pl $storm/verdicts "$node" "$home/bin/crm" &
 # The daemon writes its log itself. Only what it says on standard error would be missing there.
 # shellcheck disable=SC2086
 setsid $through perl $storm/unit.pl $storm/daemons "$node" "$home/bin/quorated" /run/disk/quorate/quorated.conf \
