@@ -156,8 +156,16 @@ final class IsolationPhase {
                 .withMonitors(new TreeMap<>()).withOutbox(Outbox.EMPTY);
     }
 
-    /** Resources with the same deadline stop in order. Without graces all have the earliest one. */
     private static void stop(NodeStep step, SortedMap<ResourceId, Hold> holds, Extent extent) {
+        stop(step, holds, extent, step.state);
+    }
+
+    /**
+     * Resources with the same deadline stop in order. Without graces all have the earliest one.
+     *
+     * @param defining has their definitions and their order
+     */
+    static void stop(NodeStep step, SortedMap<ResourceId, Hold> holds, Extent extent, LocalState defining) {
         long earliest = holds.values().stream().mapToLong(hold -> deadline(step, hold)).min()
                 .orElse(Hold.NEVER);
         long shared = earliest == Hold.NEVER ? step.times().stopDeadline(step.now.bootNanos()) : earliest;
@@ -176,8 +184,8 @@ final class IsolationPhase {
             }
         });
         byDeadline.forEach((deadline, together) -> {
-            var plan = IsolationPlan.of(step.cluster().configuration(), together, extent,
-                    (id, task) -> Calls.outsideTransition(step.state, id, task));
+            var plan = IsolationPlan.of(defining.cluster().configuration(), together, extent,
+                    (id, task) -> Calls.outsideTransition(defining, id, task));
             if (!plan.chains().isEmpty()) {
                 step.add(new NodeEffect.Isolate(plan.chains(), deadline));
             }

@@ -47,6 +47,7 @@ public final class NodeController {
 
         HoldUpdates.refresh(step);
         IsolationPhase.advance(step);
+        Unreported.stopDeleted(step, before);
         PauseSteps.resume(step);
         Leaving.advance(step);
         Restarting.advance(step);

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.r;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
@@ -57,6 +61,58 @@ class DeletedOnNodeTest {
         probe(node, 2, ExitCode.ERROR);
 
         assertThat(node.story.activity("db", "n1").mayRun()).isTrue();
+    }
+
+    /** The log has never heard that it runs here. */
+    private static OneNode servingWithoutAMajority() {
+        var node = OneNode.ofTwo();
+        node.story.configure(Story.primitive("vip", "exclusivity", "at-least-one"));
+        node.story.adopt(fresh(Story.probe("n1", 2, "vip")), fresh(Story.probe("n2", 1, "vip")));
+        node.story.apply(Story.result(node.story.action(1), 7));
+        node.story.apply(Story.result(node.story.action(2), 7));
+        node.story.delete("db");
+        node.observeState();
+        node.pass(OneNode.LEASE);
+        node.tell(new NodeEvent.Unheard(true, new TreeMap<>()));
+        node.tell(new NodeEvent.Decided(
+                StopgapPlan.of(node.all(NodeEffect.Decide.class).getFirst().question(), Story.NOON)));
+        assertThat(node.begun()).as("%s", node.effects).isEqualTo("start vip");
+        node.tell(new NodeEvent.ActionEnded(node.all(NodeEffect.RunAction.class).getFirst().action(),
+                new AgentOutcome.Exited(ExitCode.OK, "", ""), Duration.ZERO));
+        return node;
+    }
+
+    private static void joinAgain(OneNode node) {
+        node.pass(Duration.ofSeconds(1));
+        node.story.apply(
+                new Command.NodeJoined(Story.n("n1"), Story.i(3), "life-n1-2", Story.UPGRADED, Story.NOON));
+        node.observeState();
+    }
+
+    @Test
+    void whatItServedAloneIsStoppedIfItWasDeletedMeanwhile() {
+        var node = servingWithoutAMajority();
+        node.story.delete("vip");
+        node.observeState();
+
+        joinAgain(node);
+
+        assertThat(node.isolated()).isEqualTo("vip");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"maintenance-mode, false, vip", "maintenance-mode, true, ''",
+            "stop-orphan-resources, false, ''"})
+    void whatItServedAloneIsStoppedIfItIsDeletedBeforeItsProbe(String option, String value, String stopped) {
+        var node = servingWithoutAMajority();
+        node.story.apply(node.story.edit(Story.property(option, value)));
+        joinAgain(node);
+        assertThat(node.isolated()).isEmpty();
+
+        node.story.delete("vip");
+        node.observeState();
+
+        assertThat(node.isolated()).isEqualTo(stopped);
     }
 
     private static void probe(OneNode node, long incarnation, ExitCode answer) {

@@ -60,6 +60,12 @@ final class OneNode {
                 Story.UPGRADED);
     }
 
+    /** A member with a lease, beside one other node. */
+    static OneNode ofTwo() {
+        var node = new OneNode(Story.withGraces(2), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING);
+        return node.restarted(Inheritance.NOTHING);
+    }
+
     static OneNode withGraces() {
         var node = upgraded();
         node.story.apply(new Command.TurnOnGraces(Story.NOON));
