@@ -47,6 +47,7 @@ final class Hearing {
 
     /** Starts the monitors, and notes what is said before any fault. Only a plain pair fails nothing over. */
     List<String> begin() throws IOException {
+        cleanUp();
         Files.writeString(cluster.file("verdicts.wanted"), "");
         int due = round.shape() == StormShape.PAIR ? 1 : 0;
         var wrong = await(said -> said.code() == due);
@@ -74,12 +75,16 @@ final class Hearing {
 
     /** Cleans up after a round that has healed, and waits for the verdicts of before. */
     List<String> awaitReturn() throws IOException {
-        if (ask("n2", "/v1/status").contains("\"failed\":[")) {
-            cluster.type(cluster.lab().node("n2"), RETURN, List.of("crm", "resource", "cleanup"));
-        }
+        cleanUp();
         boolean mayImprove = !round.chore().kind().canBeRepeated();
         return await(said -> said.code() == before.getOrDefault(said.node(), said).code()
                 || (mayImprove && said.code() == 0));
+    }
+
+    private void cleanUp() {
+        if (ask("n2", "/v1/status").contains("\"failed\":[")) {
+            cluster.type(cluster.lab().node("n2"), RETURN, List.of("crm", "resource", "cleanup"));
+        }
     }
 
     Testimony end(List<String> unreturned) throws IOException {

@@ -37,8 +37,6 @@ class StormIT {
             """;
     /** The daemon and the guardian are late, because their times are twice those of the manual. */
     private static final String LATE = "property failure-detection=1s\n";
-    /** The verdict is OK again after the monitor's lie, and so hides the service that was never started. */
-    private static final String FORGETFUL = "rsc_defaults failure-timeout=2s\n";
 
     @BeforeAll
     static void needsRoot() {
@@ -71,7 +69,7 @@ class StormIT {
         var round = new StormRound(0, StormShape.THREE, new StormMachine(0, 4, List.of()), List.of(stall),
                 new Chore(Chore.Kind.NOTHING, "", Duration.ZERO));
 
-        var result = RoundRun.play(round, StormIT::plantLyingAgent, LATE + FORGETFUL, Duration.ofSeconds(15));
+        var result = RoundRun.play(round, StormIT::plantLyingAgent, LATE, Duration.ofSeconds(15));
 
         assertThat(result.twoOwners()).as(result.story())
                 .anyMatch(
