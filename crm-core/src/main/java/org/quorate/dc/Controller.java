@@ -225,10 +225,13 @@ public final class Controller {
         }
         var decision = Scheduler.schedule(cluster, now);
         var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));
-        if (!decision.isNeeded(cluster)) {
-            return whenIdle(considered, now);
-        }
         var number = state.lastNumber() + 1;
+        if (!decision.isNeeded(cluster)) {
+            return Expiry.next(cluster, decision, now).map(
+                    erasure -> new Step(considered.proposed(number),
+                            List.of(new DcEffect.Propose(number, erasure))))
+                    .orElseGet(() -> whenIdle(considered, now));
+        }
         var transition = decision.transition();
         var effects = new ArrayList<DcEffect>(
                 List.of(new DcEffect.Propose(number, new Command.AdoptTransition(transition, now)),

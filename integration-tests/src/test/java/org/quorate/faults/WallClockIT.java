@@ -41,6 +41,8 @@ class WallClockIT {
             assertThat(waits(test, test.node("n3"))).isTrue();
 
             test.crm(home, "resource", "meta", "d", "set", "failure-timeout", "1s");
+            test.await("its failures have expired", ClusterUnderTest.RECOVERY,
+                    () -> !test.resource("d").has("failed"));
             crash(test, home);
         }
     }
