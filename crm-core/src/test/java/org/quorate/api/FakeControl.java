@@ -27,7 +27,6 @@ import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.executor.PlainVault;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipView;
@@ -325,6 +324,6 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
-        return ErrandTaker.NOBODY.take(errand);
+        return CompletableFuture.failedFuture(new IllegalStateException("there is no connection"));
     }
 }

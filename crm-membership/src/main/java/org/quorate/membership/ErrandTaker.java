@@ -1,13 +1,15 @@
 package org.quorate.membership;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Does what another voter asks of this node outside the log. Thread-safe, and does not block. */
 @FunctionalInterface
 public interface ErrandTaker {
 
-    ErrandTaker NOBODY = _ -> CompletableFuture
-            .failedFuture(new IllegalStateException("it is still starting"));
+    /** The caller gets the exception's message as a refusal. */
+    ErrandTaker NOBODY = _ -> {
+        throw new IllegalStateException("it is still starting");
+    };
 
-    CompletableFuture<byte[]> take(byte[] errand);
+    CompletionStage<byte[]> take(byte[] errand);
 }

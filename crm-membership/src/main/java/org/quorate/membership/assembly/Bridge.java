@@ -1,7 +1,7 @@
 package org.quorate.membership.assembly;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
@@ -168,7 +168,7 @@ final class Bridge implements LogListener, LogControl {
     }
 
     @Override
-    public CompletableFuture<byte[]> take(byte[] errand) {
+    public CompletionStage<byte[]> take(byte[] errand) {
         return errands.take(errand);
     }
 

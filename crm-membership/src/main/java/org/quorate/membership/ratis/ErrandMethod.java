@@ -18,7 +18,7 @@ enum ErrandMethod {
                 return others.reply(path, request);
             }
             PeerRequests.admitted(CALL, gate);
-            return taker.take(request);
+            return taker.take(request).toCompletableFuture();
         };
     }
 }

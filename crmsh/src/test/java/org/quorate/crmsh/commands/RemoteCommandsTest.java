@@ -130,6 +130,14 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void aRestartThatAnotherDaemonRefusesIsNotTriedThroughSsh() {
+        crm.answers.put("/v1/cluster/errand", "{\"exit\":1,\"out\":\"\",\"error\":\"wrong settings\"}");
+
+        assertThat(crm.refused("cluster restart --all")).contains("n2: exit 1: wrong settings");
+        assertThat(crm.daemon.posted("/v1/cluster/errand")).hasSize(1);
+    }
+
+    @Test
     void initSetsUpCopiesAndStarts() throws IOException {
         crm.ok("cluster init -y -n web -N n2 --qnetd-hostname n9 -S");
 

@@ -84,7 +84,7 @@ final class ShellFixture implements AutoCloseable {
 
     ShellFixture(Path folder) throws IOException {
         this.folder = folder;
-        this.daemon = FakeDaemon.start(request -> FakeDaemon.Answer.ok(answer(request)));
+        this.daemon = FakeDaemon.start(this::reply);
         this.settings = folder.resolve("etc/quorated.conf");
         environment.putAll(Map.of("PATH", folder + "/bin:/usr/bin:/bin", "TEST", folder.toString(), "NODE",
                 "n1", "QUORATE_BIN", folder + "/bin", "XDG_STATE_HOME", folder.toString(), "OCF_ROOT",
@@ -110,6 +110,14 @@ final class ShellFixture implements AutoCloseable {
         Files.createDirectories(file.getParent());
         Files.setPosixFilePermissions(Files.writeString(file, "#!/bin/sh\n" + text + "\n"),
                 PosixFilePermissions.fromString("rwx------"));
+    }
+
+    /** No other daemon is reached, unless a test gives its answer. */
+    private FakeDaemon.Answer reply(FakeDaemon.Request request) {
+        var errand = "/v1/cluster/errand";
+        return request.line().endsWith(errand) && !answers.containsKey(errand)
+                ? new FakeDaemon.Answer(503, "{\"problems\":[]}")
+                : FakeDaemon.Answer.ok(answer(request));
     }
 
     private String answer(FakeDaemon.Request request) {
