@@ -227,7 +227,7 @@ public final class Controller {
         var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));
         var number = state.lastNumber() + 1;
         if (!decision.isNeeded(cluster)) {
-            return Expiry.next(cluster, decision, now).map(
+            return FailureExpiry.next(cluster, decision, now).map(
                     erasure -> new Step(considered.proposed(number),
                             List.of(new DcEffect.Propose(number, erasure))))
                     .orElseGet(() -> whenIdle(considered, now));

@@ -13,9 +13,9 @@ import org.quorate.transition.Readiness;
  * Erases failures whose failure-timeout is over. Status would show them for ever, and the next would add to
  * them.
  */
-final class Expiry {
+final class FailureExpiry {
 
-    private Expiry() {}
+    private FailureExpiry() {}
 
     /** It waits for graces, because the first release does not know the command. */
     static Optional<Command> next(ClusterState cluster, Decision decision, Instant now) {

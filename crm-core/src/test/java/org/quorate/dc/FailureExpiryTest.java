@@ -11,7 +11,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 
-class ExpiryTest {
+class FailureExpiryTest {
 
     private final Rehearsal cluster = new Rehearsal(
             Story.withGraces(1).configure(Story.primitive("db", "failure-timeout", "30s")).state(), NOON,
