@@ -56,9 +56,13 @@ final class ClusterHealth {
         warnings.addAll(risks(status));
         // An older daemon lacks this call.
         take("machines", session.api().tryGet("/v1/cluster/machines", timeLeft()));
-        take("configuration", session.api().tryAsk("/v1/verify",
+        var verified = session.api().tryAsk("/v1/verify",
                 Json.object().put("everywhere", status.quorum().isQuorate() && status.touch().mayAskOthers()),
-                timeLeft()));
+                timeLeft());
+        if (!(verified instanceof CallResult.Broken)) {
+            session.api().accept(verified);
+        }
+        take("configuration", verified);
         report(Assessment.of(status, outlook), fenceProofs(status), arguments);
         if (!problems.isEmpty()) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
