@@ -15,7 +15,7 @@ import org.quorate.model.Durations;
 public final class ApiCalls implements AutoCloseable {
 
     /** The longest that the daemon lets one call wait. */
-    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+    static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
     /** The timeout of calls that do not wait for the cluster to act. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);

@@ -16,9 +16,6 @@ import org.quorate.status.ClusterStatus;
  */
 record Errands(Session session, Hosts hosts, Duration limit) {
 
-    /** The longest that the daemon lets one call wait. */
-    private static final Duration LONGEST_CALL = Duration.ofMinutes(10);
-
     /** For a command that changes nothing. */
     Hosts.Finished ask(String node, String... words) {
         return give(node, words).filter(reply -> reply.has("exit")).map(reply -> finished(node, reply))
@@ -42,7 +39,7 @@ record Errands(Session session, Hosts hosts, Duration limit) {
         if (node.equals(hosts.self())) {
             return Optional.empty();
         }
-        var wait = limit.compareTo(LONGEST_CALL) < 0 ? limit : LONGEST_CALL;
+        var wait = limit.compareTo(ApiCalls.LONGEST_WAIT) < 0 ? limit : ApiCalls.LONGEST_WAIT;
         // A call that breaks on a kept connection would be repeated.
         session.api().close();
         var reply = session.api().tryPost("/v1/cluster/errand", Json.object().put("node", node)
