@@ -1,5 +1,8 @@
 package org.quorate.state;
 
+import java.util.List;
+import java.util.Objects;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -78,8 +81,9 @@ final class ProbeResults {
             case PROMOTE -> active.role() == Role.PROMOTED;
             case NOTHING -> false;
         };
-        var others = (owns && status.owners().stream()
-                .anyMatch(owner -> !owner.node().equals(run.node()) && isRival(state, run, owner)))
+        var overtakers = overtakers(state, run);
+        var others = (owns && status.owners().stream().anyMatch(owner -> !owner.node().equals(run.node())
+                && isRival(state, run, owner) && !overtakers.contains(owner.node())))
                 || (active.role() == Role.PROMOTED && isAnotherPromoted(state, run.resource()));
         var before = status.on(run.node());
         Activity activity = others || (owns && isGivenAway(state, run, result.result()))
@@ -92,7 +96,30 @@ final class ProbeResults {
                         : Owners.demoted(state, run, result.action()), run, result)
                 : Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
                         run.incarnation());
+        for (var second : overtakers) {
+            owned = owned.with(second, owned.on(second).withActivity(failing(false)));
+        }
         return owned.with(run.node(), known);
+    }
+
+    /**
+     * The nodes that reported an at-least-one resource between the return of its former owner and this probe
+     * of that owner. Their instances count as found second, so the order of the results decides nothing.
+     */
+    private static List<NodeName> overtakers(ClusterState state, Run run) {
+        if (!state.hasGraces() || !Graces.mayGiveBack(state, run.resource(), run.node())
+                || Claims.isExclusive(state, run.resource()) || FeatureLevel.of(state) < FeatureLevel.LINKS) {
+            return List.of();
+        }
+        var status = state.resource(run.resource());
+        long returned = Objects.requireNonNull(state.nodes().get(run.node())).changedAt();
+        if (status.owners().stream().anyMatch(owner -> owner.is(run.node(), run.incarnation()))) {
+            return List.of();
+        }
+        return status.owners().stream().filter(owner -> owner.grantedAt() > returned)
+                .map(PossibleOwner::node)
+                .filter(node -> status.on(node).activity().equals(new Activity.Active(Role.STARTED)))
+                .toList();
     }
 
     /** An at-least-one resource keeps its lost owners, and they are no reason to stop it after a hiccup. */

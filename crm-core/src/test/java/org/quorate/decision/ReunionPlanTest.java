@@ -18,6 +18,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Role;
 import org.quorate.state.Action;
 import org.quorate.state.Activity;
+import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.Work.Run;
 
@@ -79,6 +80,34 @@ class ReunionPlanTest {
         live.finish();
         assertThat(live.changes).containsExactly("stop vip " + goes, "start vip " + stays);
         assertHealthyOn("vip", stays);
+    }
+
+    /** The former owner can rejoin while the other node's probe runs. */
+    @Test
+    void theFormerOwnerKeepsItsInstanceAlthoughItReportsLast() {
+        rejoin("all", 0, shared("vip", 1), shared("web", 1), Story.group("all", "vip", "web"));
+        live.apply(new Command.TurnOnGraces(live.now));
+        found("n2");
+        found("n1");
+
+        live.finish();
+
+        assertThat(live.changes).containsExactlyInAnyOrder("stop web n2", "stop vip n2", "start vip n1",
+                "start web n1");
+        assertHealthyOn("vip", "n1");
+    }
+
+    @Test
+    void anInstanceThatWasKnownBeforeTheFormerOwnerReturnedStays() {
+        rejoin("vip", 0, shared("vip", 10));
+        live.apply(new Command.TurnOnGraces(live.now));
+        found("n2");
+        live.apply(Story.joined("n1", 3, Story.UPGRADED));
+        found("n1");
+
+        live.finish();
+
+        assertThat(live.changes).containsExactly("stop vip n1", "start vip n2");
     }
 
     @Test
