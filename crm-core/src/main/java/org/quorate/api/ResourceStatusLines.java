@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.OptionCatalog;
@@ -21,6 +23,7 @@ import org.quorate.state.Reason;
 import org.quorate.state.Refusals;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.Stopgaps;
 import org.quorate.state.Work;
 import org.quorate.status.ResourceLine;
 import org.quorate.status.ResourceLine.Asked;
@@ -39,11 +42,18 @@ final class ResourceStatusLines {
     private final ClusterView control;
     private final Map<ResourceId, String> pending;
     private final boolean isAllInMaintenance;
+    /** The members that can serve without a majority, as long as probes may be to come. */
+    private final List<NodeName> stopgaps;
 
     ResourceStatusLines(ClusterSnapshot snapshot, ClusterView control) {
         this.snapshot = snapshot;
         this.control = control;
         pending = pending(snapshot);
+        var state = snapshot.state();
+        stopgaps = snapshot.alone().isEmpty() && !snapshot.isSettled() && Stopgaps.areWanted(state)
+                ? Stopgaps.dataNodes(state).stream()
+                        .filter(node -> Objects.requireNonNull(state.nodes().get(node)).isMember()).toList()
+                : List.of();
         isAllInMaintenance = OptionCatalog.isOn(snapshot.state().configuration(), "maintenance-mode");
     }
 
@@ -103,7 +113,7 @@ final class ResourceStatusLines {
             }
         });
         var status = snapshot.state().resource(id);
-        status.owners().stream().map(PossibleOwner::node).distinct()
+        Stream.concat(status.owners().stream().map(PossibleOwner::node), mayHaveServed(id)).distinct()
                 .filter(node -> !status.nodes().containsKey(node))
                 .forEach(node -> unknown.add(node.value()));
         var blocked = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE).blocked();
@@ -120,6 +130,11 @@ final class ResourceStatusLines {
                         loss.facts().getOrDefault("attribute", ""), loss.facts().getOrDefault("value", "")));
         return new Troubles(warnings.toList(), failed, unknown, blocked.stream().map(control::words).toList(),
                 consents.toList());
+    }
+
+    /** The members that may have started the resource without a majority. The log has no grant of that. */
+    private Stream<NodeName> mayHaveServed(ResourceId id) {
+        return stopgaps.stream().filter(_ -> Stopgaps.isAtLeastOne(snapshot.state().configuration(), id));
     }
 
     private static void failures(NodeName node, ResourceOnNode known, List<Troubles.Failure> failed) {

@@ -11,6 +11,7 @@ import org.quorate.status.Look;
 import org.quorate.status.Touch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** Looks for lapses, logs them, and wakes those who follow the status. Thread-safe. */
 final class TouchKeeper {
@@ -46,7 +47,9 @@ final class TouchKeeper {
             before.stream().filter(lapse -> !lapses.contains(lapse))
                     .forEach(lapse -> LOG.info("no longer reported: {}", lapse.text()));
             lapses.stream().filter(lapse -> !before.contains(lapse))
-                    .forEach(lapse -> LOG.warn("{}", lapse.withAdvice()));
+                    .forEach(lapse -> LOG
+                            .atLevel(lapse.kind() == Lapse.Kind.CATCHES_UP ? Level.INFO : Level.WARN)
+                            .log("{}", lapse.withAdvice()));
             control.touch();
         }
         return lapses;

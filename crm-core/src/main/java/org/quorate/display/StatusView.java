@@ -200,12 +200,12 @@ public final class StatusView {
     }
 
     private void notes(ClusterStatus status) {
-        if (!status.fencings().isEmpty()) {
-            page.add("");
-            var last = status.fencings().getLast();
-            page.wrapped("  ", "Fencing of " + last.target() + " " + EnumWords.word(last.ending()) + " ("
-                    + last.how() + ", " + page.ago(last.at()) + " ago)", Tone.QUIET);
-        }
+        status.fencings().reversed().stream().filter(one -> status.node(one.target().value()).isPresent())
+                .findFirst().ifPresent(last -> {
+                    page.add("");
+                    page.wrapped("  ", "Fencing of " + last.target() + " " + EnumWords.word(last.ending())
+                            + " (" + last.how() + ", " + page.ago(last.at()) + " ago)", Tone.QUIET);
+                });
         status.touch().lapses().forEach(lapse -> page.wrapped("  " + page.mark('!') + " ",
                 "for " + page.ago(lapse.since()) + ": " + lapse.withAdvice(),
                 lapse.isCritical() ? Tone.BAD : Tone.WARNING));

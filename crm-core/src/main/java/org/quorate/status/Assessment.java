@@ -23,8 +23,8 @@ public record Assessment(Level level, List<String> problems) {
     /** How the note of a node begins whose replica is closed. Its status is then no proof of health. */
     public static final String UNWRITABLE_LOG = "this node cannot write its log";
 
-    /** A node that has joined gets its lease within this time. */
-    private static final Duration FIRST_LEASE = Duration.ofSeconds(3);
+    /** A node has its lease this long after it asked to join. The request can be 4 s on its way. */
+    private static final Duration FIRST_LEASE = Duration.ofSeconds(5);
 
     /** How bad it is. */
     public enum Level {
@@ -90,7 +90,9 @@ public record Assessment(Level level, List<String> problems) {
     public static List<String> faults(ClusterStatus status, Outlook outlook) {
         var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
         logTrouble(status).ifPresent(found::add);
-        status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));
+        if (!status.touch().catchesUp()) {
+            status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));
+        }
         offline(status).forEach(node -> found.add("node " + node + absence(status, node)));
         status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
                 .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
@@ -107,8 +109,12 @@ public record Assessment(Level level, List<String> problems) {
                         ? age.compareTo(Command.NodeRestarting.WINDOW) < 0
                         : node.isUp() && age.compareTo(FIRST_LEASE) < 0)
                 .isPresent();
-        return !status.quorum().isQuorate() && status.nodes().stream().anyMatch(isStarting) && status.nodes()
-                .stream().filter(isStarting.or(NodeLine::isUp)).count() >= status.quorum().majority();
+        // A new daemon answers before it has heard its peers.
+        boolean isNew = status.node(status.source().node())
+                .filter(isStarting.and(self -> self.is(NodeStatus.Presence.RESTARTING))).isPresent();
+        long expected = status.nodes().stream().filter(isStarting.or(NodeLine::isUp)).count();
+        return !status.quorum().isQuorate() && status.nodes().stream().anyMatch(isStarting)
+                && (isNew || expected >= status.quorum().majority());
     }
 
     private static String absence(ClusterStatus status, String node) {
@@ -117,7 +123,7 @@ public record Assessment(Level level, List<String> problems) {
                 : " is offline";
     }
 
-    /** A new daemon asks the agents what its predecessor has left running. */
+    /** A node that has returned asks the agents what it runs. That may be the only instance, or a second. */
     private static boolean isBeingProbed(ClusterStatus status, ResourceLine resource) {
         return resource.troubles().unknownOn().stream().flatMap(node -> status.node(node).stream())
                 .anyMatch(NodeLine::isUp) && !status.transition().isSettled();
@@ -143,7 +149,7 @@ public record Assessment(Level level, List<String> problems) {
         var id = resource.id();
         if (resource.shape() instanceof ResourceLine.Orphan && resource.running().isEmpty()) {
             degraded.add(id + " is deleted, but may still run");
-        } else if (!resource.isSound() && !resource.isFailing() && isBeingProbed(status, resource)) {
+        } else if (!resource.isFailing() && isBeingProbed(status, resource)) {
             degraded.add(id + " is being probed");
         } else if (!resource.isSound()) {
             boolean serves = resource.running().stream()

@@ -12,7 +12,9 @@ public record Lapse(Kind kind, String node, String text, Instant since) {
 
     /** The worst first. */
     public enum Kind {
-        UNHEARD_OWNER, NO_DC, LOG_STANDS, LOOPBACK, UNHEARD, HEARTBEATS_FAIL, LOG_FAILS, LAGS
+        UNHEARD_OWNER, NO_DC, LOG_STANDS, LOOPBACK, UNHEARD, HEARTBEATS_FAIL, LOG_FAILS, LAGS,
+        /** A lapse has just ended, and the log may still lack what has happened during it. */
+        CATCHES_UP
     }
 
     /** Whether a service may be down, or could not be recovered. */
@@ -34,6 +36,7 @@ public record Lapse(Kind kind, String node, String text, Instant since) {
             case HEARTBEATS_FAIL -> "check cables, addresses, and that UDP port in the firewalls";
             case LOG_FAILS -> "open the log's TCP port in the firewalls, and check the MTU";
             case LAGS -> "check its disk, and its connection to the DC";
+            case CATCHES_UP -> "look again in a few seconds";
         };
     }
 }

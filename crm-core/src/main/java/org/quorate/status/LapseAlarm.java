@@ -15,7 +15,9 @@ public record LapseAlarm(Assessment.Level told) {
 
     /** A node without quorum has an alert for that, and cannot tell that a lapse is over. */
     public LapseAlarm after(ClusterStatus status) {
-        return status.quorum().isQuorate() ? new LapseAlarm(status.touch().level()) : this;
+        return status.quorum().isQuorate() && !status.touch().catchesUp()
+                ? new LapseAlarm(status.touch().level())
+                : this;
     }
 
     /** The variables for an alert agent, without the prefix. */

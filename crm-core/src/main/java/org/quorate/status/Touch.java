@@ -24,10 +24,24 @@ public record Touch(List<Lapse> lapses, List<Link> links) {
     /** Whether a question through the log can expect an answer from every member. */
     public boolean mayAskOthers() {
         return lapses.stream().allMatch(lapse -> switch (lapse.kind()) {
-            case HEARTBEATS_FAIL, LOG_FAILS -> links.stream()
-                    .anyMatch(link -> link.peer().value().equals(lapse.node()) && !link.hasFailed());
+            case HEARTBEATS_FAIL, LOG_FAILS -> reaches(lapse.node());
+            case CATCHES_UP -> true;
             default -> false;
         });
+    }
+
+    private boolean reaches(String node) {
+        return links.stream().anyMatch(link -> link.peer().value().equals(node) && !link.hasFailed());
+    }
+
+    /** Whether something may happen that does not get into the log. */
+    boolean holdsResultsBack() {
+        return isCritical() || lapses.stream()
+                .anyMatch(lapse -> lapse.kind() == Lapse.Kind.LOG_FAILS && !reaches(lapse.node()));
+    }
+
+    boolean catchesUp() {
+        return lapses.stream().anyMatch(lapse -> lapse.kind() == Lapse.Kind.CATCHES_UP);
     }
 
     Assessment.Level level() {

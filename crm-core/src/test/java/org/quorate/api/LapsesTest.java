@@ -28,6 +28,7 @@ import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Story;
 import org.quorate.status.Assessment;
 import org.quorate.status.Assessment.Level;
 import org.quorate.status.ClusterStatus;
@@ -94,7 +95,9 @@ class LapsesTest {
         assertThat(Assessment.faults(status(), Outlook.NONE)).singleElement().asString().contains("TCP port");
 
         hasDc = true;
-        assertThat(after(0).level()).isEqualTo(Level.OK);
+        assertThat(after(6)).isEqualTo(
+                new Assessment(Level.DEGRADED, List.of("the log works again, and may still lack results")));
+        assertThat(after(1).level()).isEqualTo(Level.OK);
         after(5);
         assertThat(alerts).containsExactly("2 node n1 knows no DC; see crm status", "0 healthy again");
     }
@@ -203,5 +206,30 @@ class LapsesTest {
                         List.of("no quorum while a daemon starts", "node n2 restarts its daemon")));
         assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))).level())
                 .isEqualTo(Level.CRITICAL);
+    }
+
+    @Test
+    void aRestartedDaemonThatHasHeardNobodyYetIsNotCritical() {
+        control.change(state -> state.with(N1, Objects.requireNonNull(state.nodes().get(N1))
+                .withPresence(NodeStatus.Presence.RESTARTING, Instant.EPOCH, 1))
+                .with(N2, Objects.requireNonNull(state.nodes().get(N2))
+                        .withPresence(NodeStatus.Presence.LOST, Instant.EPOCH, 1)));
+        control.loseQuorum();
+
+        assertThat(Assessment.awaitsDaemon(StatusMaking.of(control, Instant.EPOCH.plusSeconds(5)))).isTrue();
+        assertThat(Assessment.awaitsDaemon(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))))
+                .isFalse();
+    }
+
+    @Test
+    void anAddressIsNotHealthyWhileANodeThatHasReturnedMayHaveItToo() {
+        var story = Story.withGraces(2);
+        story.delete("db");
+        story.configure(Story.primitive("vip", "exclusivity", "at-least-one")).started("n1", 1, "vip");
+        story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        story.adopt(Story.fresh(Story.probe("n2", 2, "vip")));
+        control.change(_ -> story.state());
+
+        assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
     }
 }
