@@ -78,7 +78,7 @@ final class EverythingRuns implements Invariant {
                         + ", and these are promoted: " + promoted);
     }
 
-    private static boolean isStopped(ClusterState state, ResourceId id) {
+    static boolean isStopped(ClusterState state, ResourceId id) {
         return MetaAttributes.unconditional(state.configuration(), id, "target-role")
                 .filter("Stopped"::equals).isPresent();
     }

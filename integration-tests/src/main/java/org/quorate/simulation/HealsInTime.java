@@ -69,7 +69,7 @@ final class HealsInTime implements Invariant {
                 .anyMatch(voter -> !voters.containsAll(world.machine(voter).disk().peers().keySet()));
     }
 
-    private static boolean isDc(Machine machine) {
+    static boolean isDc(Machine machine) {
         var living = machine.daemon();
         return living != null && living.loops().dc().office() == DcState.Office.IN;
     }

@@ -2,8 +2,6 @@ package org.quorate.simulation;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeSet;
-import java.util.Set;
 import org.quorate.membership.NodeName;
 
 /**
@@ -54,20 +52,11 @@ final class Network {
     private final Map<Way, Long> lastArrival = new HashMap<>();
     private final Map<Way, Long> lastDatagram = new HashMap<>();
     private Weather weather = Weather.FAIR;
-    private Set<NodeName> known = new TreeSet<>();
 
     Network(Agenda agenda, Dice dice, FaultEffectCounts happenings) {
         this.agenda = agenda;
         this.happenings = happenings;
         this.dice = dice;
-    }
-
-    void connect(Set<NodeName> nodes) {
-        known = nodes;
-    }
-
-    Set<NodeName> nodes() {
-        return known;
     }
 
     void weather(Weather next) {

@@ -47,7 +47,7 @@ final class ScenarioRunner {
                 new NothingInFlightForgotten(), new FencedBeforeTakeover(), new EverythingRuns(),
                 new RestIsIdle(), new ThawedOnlyIfUnclaimed(), new UnmanagedIsLeftAlone(),
                 new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime(),
-                new GivenBackUnderLease(), new ShotsAreEarned());
+                new GivenBackUnderLease(), new ShotsAreEarned(), new OkIsTrue());
     }
 
     static Result run(Scenario scenario, Trace.Reader reader) {

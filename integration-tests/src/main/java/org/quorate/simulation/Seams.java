@@ -21,6 +21,7 @@ import org.quorate.state.Applied;
 import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.status.Lapse;
 
 /**
  * Hooks between the pure parts of the product. By default they pass everything on unchanged. A test plants a
@@ -104,6 +105,11 @@ public class Seams {
     /** The last entry of its log that a node keeps when it goes on alone. */
     public long takenAlong(Site by, long lastIndex) {
         return lastIndex;
+    }
+
+    /** The lapses that a node's verdict takes into account. */
+    public List<Lapse> reported(List<Lapse> lapses) {
+        return lapses;
     }
 
     public boolean replicaStaysOpen() {

@@ -164,6 +164,10 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         return state;
     }
 
+    boolean isQuorate() {
+        return isQuorate;
+    }
+
     SimulatedPairKeeper pair() {
         return pair;
     }
