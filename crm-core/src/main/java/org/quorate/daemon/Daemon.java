@@ -359,6 +359,7 @@ final class Daemon implements AutoCloseable {
             dc.stateChanged();
             control.keys().update();
             control.touch();
+            executor.precedence().giveWayIfStarved();
         }
 
         @Override

@@ -8,6 +8,7 @@ import org.quorate.api.DecisionView;
 import org.quorate.api.DecisionViews;
 import org.quorate.decision.Scheduler;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Progress;
 import org.quorate.transition.Readiness;
 
 /**
@@ -20,24 +21,32 @@ final class DecisionCache {
     private static final int SHARE = 20;
 
     private final LongSupplier nanoTime;
-    private volatile Found last = new Found(new DecisionView(-1, 0, new TreeMap<>(), List.of()), 0, 0);
+    private Found last = new Found(new DecisionView(-1, 0, new TreeMap<>(), List.of()), 0, 0, 0);
 
-    private record Found(DecisionView decision, long at, long goodFor) {}
+    private record Found(DecisionView decision, long transition, long at, long goodFor) {
+
+        /** What blocked a resource may be the very thing that a later transition has removed. */
+        boolean fits(Progress progress) {
+            return !Readiness.isComplete(progress) && (transition == progress.transition().id()
+                    || decision.resources().values().stream().allMatch(one -> one.blocked().isEmpty()));
+        }
+    }
 
     DecisionCache(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
-    DecisionView of(ClusterState state) {
+    /** Callers share one computation. Several would take the processor from the node's loop. */
+    synchronized DecisionView of(ClusterState state) {
         var known = last;
         long now = nanoTime.getAsLong();
         var isThis = known.decision().basedOn() == state.position().index();
-        if (isThis || (now - known.at() < known.goodFor() && !Readiness.isComplete(state.progress()))) {
+        if (isThis || (now - known.at() < known.goodFor() && known.fits(state.progress()))) {
             return known.decision();
         }
         var fresh = DecisionViews.of(state, Scheduler.schedule(state, Instant.now()));
         long end = nanoTime.getAsLong();
-        last = new Found(fresh, end, SHARE * (end - now));
+        last = new Found(fresh, state.progress().transition().id(), end, SHARE * (end - now));
         return fresh;
     }
 }

@@ -51,7 +51,7 @@ final class ReplicatedState implements AgreedState {
         default void snapshotBegins() {}
     }
 
-    /** @param changed told after each entry, by the log's thread; must not block */
+    /** @param changed told after each entry, by the log's thread; the next entry waits for it */
     ReplicatedState(Runnable changed, Story story) {
         this.changed = changed;
         this.story = story;

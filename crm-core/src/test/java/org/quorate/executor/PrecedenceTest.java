@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
@@ -40,5 +41,26 @@ class PrecedenceTest {
 
             assertThat(System.nanoTime() - begun).isGreaterThanOrEqualTo(Precedence.LONGEST_WAIT.toNanos());
         }
+    }
+
+    @Test
+    void theLogWaitsForALoopThatIsStarved() throws InterruptedException {
+        var precedence = new Precedence(Duration.ofHours(1));
+        var hasEntries = new AtomicBoolean(true);
+        precedence.claim();
+        var log = Thread.ofPlatform().daemon().start(() -> {
+            while (hasEntries.get()) {
+                precedence.giveWayIfStarved();
+            }
+        });
+        try {
+            await().atMost(LIMIT).until(() -> log.getState() == Thread.State.TIMED_WAITING);
+        } finally {
+            hasEntries.set(false);
+        }
+
+        precedence.release();
+
+        assertThat(log.join(LIMIT)).isTrue();
     }
 }
