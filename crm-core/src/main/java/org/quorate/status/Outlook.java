@@ -16,6 +16,11 @@ public record Outlook(String oneMoreLoss, List<String> exposed, Optional<LastFai
     /** For the past, and from an older daemon. */
     public static final Outlook NONE = new Outlook("", List.of(), Optional.empty());
 
+    /** For a daemon that did not answer in time. */
+    public static final Outlook LATE = new Outlook(
+            "What one more loss would do is not known; see: crm survive",
+            List.of(), Optional.empty());
+
     /** The newest incident that interrupted a service. */
     public record LastFailover(long incident, Instant at, String cause, Duration outage) {}
 }

@@ -17,6 +17,7 @@ import org.quorate.model.FencingProof;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
+import org.quorate.status.Outlook;
 import org.quorate.status.ResourceLine;
 
 /** {@code cluster health}: reports current problems, and risks to surviving the next failure. */
@@ -52,6 +53,9 @@ final class ClusterHealth {
         session.requireCluster();
         var status = StatusJson.status(session.api().accept(session.api().tryGet("/v1/status", timeLeft())));
         var outlook = StatusCommand.outlook(session, timeLeft());
+        if (outlook.equals(Outlook.LATE)) {
+            unchecked.add("failovers");
+        }
         problems.addAll(Assessment.faults(status, outlook));
         warnings.addAll(risks(status));
         // An older daemon lacks this call.
@@ -89,7 +93,8 @@ final class ClusterHealth {
             warnings.add("the configuration was not checked in time; type: crm configure verify");
         }
         if (arguments.wantsJson()) {
-            session.say(Json.object().put("healthy", problems.isEmpty()).put("problems", Json.texts(problems))
+            session.say(Json.object().put("healthy", problems.isEmpty() && isComplete())
+                    .put("problems", Json.texts(problems))
                     .put("warnings", Json.texts(warnings)).put("fencing", Json.texts(proofs))
                     .put("level", EnumWords.word(verdict.level()))
                     .putUnlessEmpty("unchecked", Json.texts(unchecked)).done());
@@ -111,7 +116,12 @@ final class ClusterHealth {
         if (verdict.level() != Assessment.Level.OK) {
             return "degraded: " + verdict.summary();
         }
-        return unchecked.contains("configuration") ? "no problem found" : "healthy";
+        return isComplete() ? "healthy" : "no problem found";
+    }
+
+    /** Whether every check has ended that can find a problem. */
+    private boolean isComplete() {
+        return !unchecked.contains("configuration") && !unchecked.contains("failovers");
     }
 
     /** Only a fencing proves that a device works, and with some agents not even that. */

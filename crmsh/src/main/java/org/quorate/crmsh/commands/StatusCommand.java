@@ -105,9 +105,11 @@ final class StatusCommand {
     }
 
     static Outlook outlook(Session session, Duration limit) {
-        return session.api().tryGet("/v1/outlook", limit) instanceof CallResult.Done(var outlook)
-                ? OutlookJson.outlook(outlook)
-                : Outlook.NONE;
+        return switch (session.api().tryGet("/v1/outlook", limit)) {
+            case CallResult.Done(var outlook) -> OutlookJson.outlook(outlook);
+            case CallResult.Broken _ -> Outlook.LATE;
+            default -> Outlook.NONE;
+        };
     }
 
     private String page(ClusterStatus status, Set<String> forms) {

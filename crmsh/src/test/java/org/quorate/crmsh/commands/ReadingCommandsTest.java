@@ -76,6 +76,15 @@ class ReadingCommandsTest {
         assertThat(ShellFixture.json(crm.ok(line + " --json")).value().line()).contains(wanted);
     }
 
+    @ParameterizedTest
+    @CsvSource({"/v1/outlook, failovers", "/v1/verify, configuration"})
+    void healthDoesNotVouchForWhatItCouldNotCheck(String path, String subject) {
+        crm.unanswered.add(path);
+
+        assertThat(ShellFixture.json(crm.ok("cluster health --json")).value().line())
+                .contains("\"healthy\":false", "\"unchecked\":[\"" + subject);
+    }
+
     @Test
     void healthFailsWithALostNodeAndAStoppedResource() {
         crm.status = crm.status.replace("\"member\"}", "\"lost\"}").replace("Stopped", "Started");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,9 +24,9 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
-import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.model.Configuration;
 import org.quorate.model.ConfigurationEdits;
 import org.quorate.model.EditResult;
@@ -67,6 +68,8 @@ final class ShellFixture implements AutoCloseable {
     final Set<ShellOptions.Flag> flags = EnumSet.noneOf(ShellOptions.Flag.class);
     /** Reply bodies by path, which override the default replies. */
     final Map<String, String> answers = new HashMap<>();
+    /** The paths whose calls break without a reply. */
+    final Set<String> unanswered = new HashSet<>();
     volatile String status = """
             {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","dc":"n1",
              "settled":true,
@@ -114,6 +117,9 @@ final class ShellFixture implements AutoCloseable {
 
     /** No other daemon is reached, unless a test gives its answer. */
     private FakeDaemon.Answer reply(FakeDaemon.Request request) {
+        if (unanswered.stream().anyMatch(request.line()::endsWith)) {
+            return new FakeDaemon.Answer(0, "");
+        }
         var errand = "/v1/cluster/errand";
         return request.line().endsWith(errand) && !answers.containsKey(errand)
                 ? new FakeDaemon.Answer(503, "{\"problems\":[]}")
