@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.SavedFile;
+import org.quorate.codec.SettingValue;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
@@ -62,7 +66,7 @@ final class JoinSetUp {
         try {
             make(new NodeName(name));
             return 0;
-        } catch (IOException e) {
+        } catch (IOException | CodecException e) {
             err.println("quorated setup: " + e.getMessage());
             return Quorated.REFUSED;
         }
@@ -122,11 +126,35 @@ final class JoinSetUp {
         var other = otherNode(folder, node).orElseThrow(() -> new IOException("in " + folder
                 + " there is no folder of a node of the cluster, with cluster.key and quorated.conf"));
         var setup = new ClusterSetup(folder);
+        var settings = settings(node,
+                withCurrentPeers(Files.readAllLines(setup.folder(other).resolve("quorated.conf")), folder));
+        if (settings.stream().filter(JoinSetUp::isPeer).map(JoinSetUp::addresses).distinct().count() > 1) {
+            throw new IOException("the nodes in " + setup.folder(other).resolve("quorated.conf")
+                    + " have another number of links; copy a running node's peer lines there");
+        }
         setup.join(node, number, other);
-        var settings = settings(node, Files.readAllLines(setup.folder(other).resolve("quorated.conf")));
         Files.write(setup.folder(node).resolve("quorated.conf"), settings);
         out.println("voter " + number + " of node " + node + ": " + setup.folder(node));
         out.println("Copy it to " + node + " as /etc/quorate, then there: crm cluster start");
+    }
+
+    /** {@code crm cluster init} leaves its folder beside a node's settings, which follow the voters. */
+    private static List<String> withCurrentPeers(List<String> lines, Path folder) throws IOException {
+        var live = folder.toAbsolutePath().normalize().resolveSibling("quorated.conf");
+        if (!folder.toAbsolutePath().normalize().endsWith("setup") || !Files.isReadable(live)) {
+            return lines;
+        }
+        return Stream.concat(lines.stream().filter(line -> !isPeer(line)),
+                SavedFile.of(Files.readAllBytes(live)).settings().stream().filter(JoinSetUp::isPeer))
+                .toList();
+    }
+
+    private static boolean isPeer(String line) {
+        return line.strip().startsWith("peer.");
+    }
+
+    private static int addresses(String peer) {
+        return SettingValue.plain(peer.substring(peer.indexOf('=') + 1).strip()).split("\\s+", -1).length - 1;
     }
 
     private static Optional<NodeName> otherNode(Path folder, NodeName except) throws IOException {

@@ -144,6 +144,22 @@ class RejoinTest {
     }
 
     @Test
+    void aNewcomerGetsTheLinksThatWereAddedSinceTheSetUp() throws IOException {
+        var made = folder.resolve("setup");
+        assertThat(setup("--cluster", "web", "--out", made.toString(), "n1=10.0.0.1")).as(said()).isZero();
+        String[] join = {"--join", "n2", "--out", made.toString(), "node", "10.0.0.2:7480", "10.0.0.2:7481",
+                "10.1.0.2:7481"};
+        assertThat(setup(join)).isEqualTo(Quorated.REFUSED);
+        assertThat(said()).contains("another number of links");
+
+        var current = "peer.n1 = node 10.0.0.1:7480 10.0.0.1:7481 10.1.0.1:7481";
+        Files.writeString(folder.resolve("quorated.conf"), current);
+
+        assertThat(setup(join)).as(said()).isZero();
+        assertThat(made.resolve("n2/quorated.conf")).content().contains(current).containsOnlyOnce("peer.n1");
+    }
+
+    @Test
     void aFolderOfAnEarlierVoterIsNotOverwritten() {
         assertThat(setup("--join", "n1", "--number", "2", "--out", folder.toString(), "node", "10.0.0.1:7480",
                 "10.0.0.1:7481")).isEqualTo(Quorated.REFUSED);
