@@ -173,6 +173,16 @@ class AlertAgentsTest {
     }
 
     @Test
+    void theMibNamesTheTrapAndItsFields() throws IOException {
+        var names = new ProcessBuilder("snmptranslate", "-m", "../config-examples/monitoring/QUORATE-MIB.txt",
+                ".1.3.6.1.4.1.32723.2.1", ".1.3.6.1.4.1.32723.1.4", ".1.3.6.1.4.1.32723.1.9")
+                .redirectErrorStream(true).start();
+
+        assertThat(names.inputReader().lines()).containsSubsequence("QUORATE-MIB::quorateEvent",
+                "QUORATE-MIB::quorateText", "QUORATE-MIB::quorateValue");
+    }
+
+    @Test
     void anEventBelowTheLevelIsDroppedAndAWrongLevelIsRefused() throws IOException, InterruptedException {
         assertThat(start("webhook", "no-url://", "level", "critical", "CRM_alert_rc", "0").waitFor())
                 .isZero();
