@@ -1,12 +1,13 @@
 package org.quorate.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.cluster.SecondNetwork.FIRST;
+import static org.quorate.cluster.SecondNetwork.SECOND;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,12 +21,9 @@ import org.quorate.membership.Link;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 
-/** Three nodes with two links. The second is another subnet on the same wire, and firewalls fail each. */
+/** Three nodes with two links. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinksIT {
-
-    private static final String FIRST = "10.77.0.";
-    private static final String SECOND = "10.78.0.";
 
     private ClusterUnderTest test;
 
@@ -34,18 +32,13 @@ class LinksIT {
         test = ClusterUnderTest.setUp(List.of("n1", "n2", "n3"), List.of());
         for (var node : test.lab().nodes()) {
             var settings = node.seenFromHere(test.cluster().folder(node).resolve("quorated.conf"));
-            Files.writeString(settings, Files.readString(settings)
-                    .replaceAll(Pattern.quote(FIRST) + "(\\d+:7481)", "$0 " + SECOND + "$1"));
+            Files.writeString(settings, SecondNetwork.addedTo(Files.readString(settings)));
             test.cluster().addSetting(node, "metrics = 127.0.0.1:7485");
         }
-        test.prepareWith(LinksIT::plugSecond);
+        test.prepareWith(SecondNetwork::plug);
         test.begin();
         test.crm(test.node("n1"), "configure", "primitive", "vip", "ocf:quorate:IPaddr", "params",
                 "ip=" + FIRST + "100", "op", "monitor", "interval=1s");
-    }
-
-    private static void plugSecond(LabNode node) throws IOException {
-        must(node, "ip address replace " + node.address().replace(FIRST, SECOND) + "/24 dev eth0");
     }
 
     @AfterAll
@@ -97,7 +90,7 @@ class LinksIT {
         var node = test.node("n3");
         test.powerOff(node);
         node.revive();
-        plugSecond(node);
+        SecondNetwork.plug(node);
         must(node, "ip address delete " + network + "3/24 dev eth0");
 
         test.cluster().startDaemon(node);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
+import org.quorate.cluster.SecondNetwork;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceLab;
@@ -60,6 +61,10 @@ final class CanaryCluster extends StormCluster {
             var settings = node.seenFromHere(settings(node));
             Files.writeString(settings,
                     round.machine().withAllLinks(Files.readString(settings)) + "metrics = 127.0.0.1:7485\n");
+            // A newcomer's settings are made from these.
+            var original = lab().client()
+                    .seenFromHere(Path.of("/run/disk/cluster", node.name(), "quorated.conf"));
+            Files.writeString(original, round.machine().withAllLinks(Files.readString(original)));
             node.kill9();
             lab().runInHolder("cd " + data(node) + "; mount -t tmpfs -o size=48m,mode=700 data \"$PWD\";"
                     + " cp -a . \"$PWD\"");
@@ -101,7 +106,7 @@ final class CanaryCluster extends StormCluster {
             words.add("PAGES=" + pages);
         }
         if (round.machine().has(Trait.TWO_LINKS)) {
-            words.add("SECOND=" + node.address().replace(StormMachine.FIRST, StormMachine.SECOND));
+            words.add("SECOND=" + SecondNetwork.address(node));
         }
         if (hasBadDisk() && lab().nodes().contains(node)) {
             words.add("BAD_DISK");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.cluster.SecondNetwork;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceLab;
 
@@ -70,7 +71,7 @@ sealed interface NetworkFault extends Fault {
 
         @Override
         public List<String> matches(ClusterUnderTest test, LabNode victim, String port) {
-            return List.of("ip daddr " + StormMachine.FIRST + "0/24");
+            return List.of("ip daddr " + SecondNetwork.FIRST + "0/24");
         }
     }
 

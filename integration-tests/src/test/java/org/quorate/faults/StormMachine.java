@@ -3,8 +3,8 @@ package org.quorate.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.quorate.cluster.SecondNetwork;
 
 /**
  * What the nodes of a round are like, from their boot on.
@@ -26,9 +26,6 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
         TWO_LINKS
     }
 
-    /** How the addresses on each link begin. */
-    static final String FIRST = "10.77.0.";
-    static final String SECOND = "10.78.0.";
     static final Duration SLOW_SYNC = Duration.ofMillis(100);
     /** Such a machine has one processor, so its daemon takes no real-time priority. */
     static final StormMachine OF_A_DATABASE = new StormMachine(0, 2,
@@ -44,9 +41,7 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     /** Puts the heartbeat address of the second link behind each of the first, if there are two. */
     String withAllLinks(String addresses) {
-        return has(Trait.TWO_LINKS)
-                ? addresses.replaceAll(Pattern.quote(FIRST) + "(\\d+:7481)", "$0 " + SECOND + "$1")
-                : addresses;
+        return has(Trait.TWO_LINKS) ? SecondNetwork.addedTo(addresses) : addresses;
     }
 
     boolean isVirtual() {

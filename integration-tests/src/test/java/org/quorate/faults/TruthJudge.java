@@ -65,7 +65,8 @@ final class TruthJudge {
         var lately = new Period(said.time().from() - ALARM, said.time().until());
         for (var service : seen.round().services()) {
             var name = service.name();
-            if (runsIn(name, lately).findAny().isEmpty()
+            if (runsIn(name, new Period(lately.from(), lately.until() + firstSignWithin(service))).findAny()
+.isEmpty()
                     && !seen.wasAsked(Chore.Kind.DELETE, name, lately.until())) {
                 return Optional.of(name + " was down");
             }
@@ -77,6 +78,15 @@ final class TruthJudge {
         }
         return Optional.of("it could not commit")
                 .filter(_ -> said.node().equals("n2") && haveAllFailed(lately));
+    }
+
+    /** A canary's agent reports the start as soon as the process exists. Its first sign comes later. */
+    private static long firstSignWithin(StormService service) {
+        return switch (service.kind()) {
+            case ADDRESS, AT_LEAST_ONE -> 0;
+            case PAUSED, STOPPED, DATA ->
+                NoHarmJudge.GONE + (service.manner() == StormService.Manner.LATE_LOGIN ? Micros.SECOND : 0);
+        };
     }
 
     private boolean haveAllFailed(Period period) {
