@@ -19,7 +19,11 @@ while (1) {
 
 sub nagios {
     my $text = output('env', 'LC_ALL=C.UTF-8', 'QUORATE_SETTINGS=/run/disk/quorate/quorated.conf', $crm, 'status', 'nagios');
-    return $text =~ /^(QUORATE [^|\n]*)/ ? ($? >> 8) . " $1" : '';
+    my $exit = $? >> 8;
+    my ($line, $word) = $text =~ /^(QUORATE (\w+)[^|\n]*)/ or return '';
+    # If the time ran out between the answer and the exit, the code is that of timeout.
+    my %code = (OK => 0, WARNING => 1);
+    return ($exit == 124 ? $code{$word} // 2 : $exit) . " $line";
 }
 
 sub metrics {
