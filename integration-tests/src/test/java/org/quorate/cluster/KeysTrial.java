@@ -227,4 +227,17 @@ class KeysTrial {
         assertThat(lab.eventually("n1", "crm -w configure primitive later ocf:quorate:Dummy; crm resource "
                 + "locate later | grep n1 && crm resource secret db show fake")).contains("geheim");
     }
+
+    @Test
+    void aNodeRejoinsAfterItsPeerHasChangedItsAddress() throws IOException {
+        form();
+        lab.must("n2", "ip address add 10.77.0.22/24 dev eth0 && crm cluster change-node -y -i 10.77.0.22");
+        lab.eventually("n1", WHOLE + " && ! crm cluster status | grep settling");
+        lab.must("n1", "crm cluster stop");
+
+        var rejoin = lab.eventually("n2", "crm cluster replace n1 | grep 'quorated rejoin --number'");
+        lab.must("n1", rejoin.strip() + " && crm cluster start");
+
+        assertThat(lab.eventually("n1", "crm status nagios")).contains("3 of 3 nodes online");
+    }
 }

@@ -63,9 +63,14 @@ public record DaemonPlace(Path settings, Path socket, Path log, Optional<Path> c
 
     /** Whether the daemon has ended for a planned restart, and its successor is not late yet. */
     public boolean isRestarting() {
-        var since = Instant.ofEpochMilli(run().resolve("restarting").toFile().lastModified());
+        var since = Instant.ofEpochMilli(restartMark().toFile().lastModified());
         return remote.isEmpty()
                 && Duration.between(since, Instant.now()).abs().compareTo(Command.NodeRestarting.WINDOW) < 0;
+    }
+
+    /** The file that a daemon leaves for its successor when it ends for a planned restart. */
+    public Path restartMark() {
+        return run().resolve("restarting");
     }
 
     /** The daemon's run folder. */

@@ -54,6 +54,10 @@ final class ChangeNodeCommand {
                     : "'" + name + "' is not a node name");
         }
         if (name.equals(before) && place.equals(was) && !options.has("--token")) {
+            // An interrupted command may have written the new settings.
+            if (options.has("--name") || options.has("--interface")) {
+                startIfOff(name);
+            }
             if (!DaemonStarter.answers(session.place()) || !finish(name)) {
                 session.say("this node is " + name + " at " + place.get(1) + "; change that with --name or "
                         + "-i");
@@ -85,6 +89,9 @@ final class ChangeNodeCommand {
     }
 
     private void change(String before, String name, List<String> place, Optional<Ticket> given) {
+        if (given.isEmpty()) {
+            startIfOff(before);
+        }
         boolean wasRunning = DaemonStarter.answers(session.place());
         if (wasRunning && !name.equals(before)
                 && session.clusterStatus().quorum().voterNames().contains(name)) {
@@ -104,6 +111,18 @@ final class ChangeNodeCommand {
         session.api().waitUntil("member:" + name, session.options().limit());
         session.say(name + " is online at " + place.get(1));
         finish(name);
+    }
+
+    private void startIfOff(String name) {
+        if (DaemonStarter.answers(session.place())) {
+            return;
+        }
+        try {
+            new DaemonStarter(session).start(Optional.empty());
+            session.api().waitUntil("member:" + name, session.options().limit());
+        } catch (Refusal refusal) {
+            throw Refusal.because(String.join("\n", refusal.lines()) + "\n  To go on, " + WITH_TOKEN);
+        }
     }
 
     private void enrol(String words, Ticket ticket, String otherwise) {

@@ -61,7 +61,8 @@ final class ClusterBootstrap {
         }
         confirm(options, "Create a cluster of "
                 + nodes.stream().map(NewNode::setupWord).collect(Collectors.joining(" ")) + "?");
-        hosts.run(Hosts.HERE, Hosts.program(words.toArray(String[]::new))).orRefuse().error().lines()
+        hosts.run(Hosts.HERE, withoutUnusedSetUp() + Hosts.program(words.toArray(String[]::new))).orRefuse()
+                .error().lines()
                 .forEach(session.screen()::errorLine);
         session.say("the keys and the CA are in " + setup + "; 'crm cluster join' needs them");
         nodes.forEach(node -> install(Hosts.HERE, node, options));
@@ -75,6 +76,20 @@ final class ClusterBootstrap {
                                 .run(Hosts.HERE, hosts.crm("configure", "primitive", "admin-ip",
                                         "ocf:quorate:IPaddr", "ip=" + ip, "op", "monitor", "interval=10s"))
                                 .orRefuse());
+    }
+
+    /**
+     * Begins a command line. A mark says that no node has the keys in the folder yet, so after an
+     * interruption they can be made anew.
+     */
+    private String withoutUnusedSetUp() {
+        return "if test -e %1$s; then rm -rf %2$s; elif ! test -e %2$s; then mkdir -p %3$s && : >%1$s; fi; "
+                .formatted(unusedMark(), Hosts.line(setup.toString()),
+                        Hosts.line(String.valueOf(setup.getParent())));
+    }
+
+    private String unusedMark() {
+        return Hosts.line(setup + ".unused");
     }
 
     /** The cluster runs, whether or not this works. */
@@ -218,6 +233,7 @@ final class ClusterBootstrap {
                 + "= " + DATA + "|' quorated.conf";
         var copied = hosts.run(node.host(),
                 Hosts.line("mkdir", "-p", folder) + " && " + Hosts.line("tar", "-C", folder, "-xpf", "-")
+                        + " && rm -f " + unusedMark()
                         + (isUsualPlace() ? moveData : "") + watchdogLine(options),
                 archive.bytes());
         if (copied.exit() != 0) {

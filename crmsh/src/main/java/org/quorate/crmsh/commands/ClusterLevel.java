@@ -143,6 +143,9 @@ final class ClusterLevel implements Level {
             var starter = new DaemonStarter(there);
             starter.checkSettings();
             boolean hadQuorum = starter.hasQuorum();
+            if (starter.finishRestart(settings(options))) {
+                return;
+            }
             end(there, "/v1/cluster/restart", Json::object, limit);
             starter.start(settings(options));
             if (hadQuorum) {

@@ -41,12 +41,10 @@ final class DaemonStarter {
         var place = settings.isEmpty()
                 ? session.place()
                 : DaemonPlace.find(settings, session.options().socketFile(), System.getenv());
-        if (answers(place)) {
-            session.say("quorated is already running");
-            return;
-        }
         try {
-            if (settings.isEmpty() && isSystemdInCharge()) {
+            if (answersOrEnds(place)) {
+                session.say("quorated is already running");
+            } else if (settings.isEmpty() && isSystemdInCharge()) {
                 startThroughSystemd(place);
             } else if (place.isInNoCluster()) {
                 throw Refusal.because(Replies.NO_CLUSTER);
@@ -59,6 +57,17 @@ final class DaemonStarter {
             Thread.currentThread().interrupt();
             throw Refusal.because("interrupted; quorated may still be starting, its log: " + place.log());
         }
+    }
+
+    /** Starts the daemon if an interrupted restart has left it off. False if there was no such restart. */
+    boolean finishRestart(Optional<Path> settings) {
+        var place = session.place();
+        if (!Files.exists(place.restartMark()) || answers(place)) {
+            return false;
+        }
+        start(settings);
+        awaitQuorum();
+        return true;
     }
 
     /** Refuses if a new daemon could not start with the settings as they are now. */
@@ -96,6 +105,21 @@ final class DaemonStarter {
         try (var client = new ApiClient(place.socket())) {
             return !(client.get("/v1/status", ANSWER_LIMIT) instanceof CallResult.Unreachable);
         }
+    }
+
+    /**
+     * An interrupted command may have left a daemon that still starts or ends, and a new one would find its
+     * folders locked. So this waits for either outcome. True if the daemon answers.
+     */
+    private static boolean answersOrEnds(DaemonPlace place) throws InterruptedException {
+        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        while (!answers(place)) {
+            if (lockHolder(place.run()).isEmpty() || System.nanoTime() - deadline >= 0) {
+                return false;
+            }
+            Thread.sleep(JOIN_PAUSE);
+        }
+        return true;
     }
 
     private static boolean isSystemdInCharge() throws IOException {
