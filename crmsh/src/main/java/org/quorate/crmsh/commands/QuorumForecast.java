@@ -32,7 +32,7 @@ final class QuorumForecast {
     /** The warning to show before a voter is removed, if any. */
     static Optional<String> afterRemovalOf(String node, ClusterStatus status) {
         var now = new QuorumForecast(status, node);
-        if (status.quorum().awaits(node)) {
+        if (status.quorum().awaits(node) || !status.quorum().voterNames().contains(node)) {
             return Optional.empty();
         }
         int later = now.voters - 1;

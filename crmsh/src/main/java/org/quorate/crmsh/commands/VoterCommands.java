@@ -79,9 +79,8 @@ final class VoterCommands {
         }
         names.forEach(VoterCommands::checkName);
         for (var name : names) {
-            if (!name.equals(names.getFirst())) {
-                awaitSettledVoters(session.options().limit());
-            }
+            // The change before the first may be that of an interrupted command.
+            awaitSettledVoters(name.equals(names.getFirst()) ? SETTLING : session.options().limit());
             if (options.has("--force")) {
                 stopForRemoval(name);
             }
