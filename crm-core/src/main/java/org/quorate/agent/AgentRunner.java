@@ -1,5 +1,7 @@
 package org.quorate.agent;
 
+import java.util.Set;
+
 /**
  * Runs agents. Operations of one resource run one at a time in the order given; those of different resources
  * run side by side, up to a limit per node. Each ticket gets exactly one {@link AgentResult}, on a thread of
@@ -20,4 +22,7 @@ public interface AgentRunner {
      * Kills or dequeues the run. Its result is reported as usual. Unknown tickets are ignored.
      */
     void cancel(long ticket);
+
+    /** Cancels the starts and promotions of these resources that have not begun. */
+    void cancelQueuedClaims(Set<String> resources);
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -54,6 +55,9 @@ final class Isolator {
         if (isolate.deadlineBootNanos() != Hold.NEVER) {
             executor.pauses().wakeGuardian();
         }
+        // Such a start would make this node an owner after it has learned that it must be none.
+        executor.runner().cancelQueuedClaims(isolate.chains().stream().flatMap(List::stream)
+                .map(AgentCall::resource).collect(Collectors.toSet()));
         for (var calls : isolate.chains()) {
             calls.forEach(call -> postponed.remove(call.resource()));
             Thread.ofVirtual().name("isolate").start(new Chain(calls, isolate.deadlineBootNanos())::run);

@@ -1,6 +1,7 @@
 package org.quorate.executor;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentAction;
@@ -22,6 +23,8 @@ final class ProcessAgentRunner implements AgentRunner {
     private final ResourceTraces traces;
     private final Consumer<AgentResult> report;
     private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
+    /** The resource of each start and promotion that waits for its turn, by ticket. */
+    private final Map<Long, String> queuedClaims = new ConcurrentHashMap<>();
 
     ProcessAgentRunner(Reloads operations, JobQueue jobs, RecurringMonitors monitors,
             ResourceTraces traces, Consumer<AgentResult> report) {
@@ -41,8 +44,12 @@ final class ProcessAgentRunner implements AgentRunner {
         if (open.putIfAbsent(ticket, run) != null) {
             throw new IllegalStateException("ticket " + ticket + " is open already");
         }
+        if (call.action() == AgentAction.START || call.action() == AgentAction.PROMOTE) {
+            queuedClaims.put(ticket, call.resource());
+        }
         if (!jobs.submit(JobQueue.Kind.OPERATION.of(call), call.resource(), call.urgency(),
                 () -> perform(ticket, call, run))) {
+            queuedClaims.remove(ticket);
             var why = new AgentOutcome.CouldNotRun(JobQueue.LONGEST + " operations are already queued");
             var now = Posix.bootTime();
             finish(new AgentResult(ticket, why, now, now));
@@ -57,11 +64,21 @@ final class ProcessAgentRunner implements AgentRunner {
         }
     }
 
+    @Override
+    public void cancelQueuedClaims(Set<String> resources) {
+        queuedClaims.forEach((ticket, resource) -> {
+            if (resources.contains(resource)) {
+                cancel(ticket);
+            }
+        });
+    }
+
     void cancelAll() {
         open.values().forEach(AgentRun::cancel);
     }
 
     private void perform(long ticket, AgentCall call, AgentRun run) {
+        queuedClaims.remove(ticket);
         var started = Posix.bootTime();
         var reloadable = operations.ask(call);
         var outcome = traces.watch(call, () -> operations.run(call, run));

@@ -67,7 +67,11 @@ class IsolatorTest {
     }
 
     private static AgentCall stop(String resource, String script) {
-        return new AgentCall(resource, AgentName.ocf("quorate", "told"), AgentAction.STOP,
+        return call(resource, AgentAction.STOP, script);
+    }
+
+    private static AgentCall call(String resource, AgentAction action, String script) {
+        return new AgentCall(resource, AgentName.ocf("quorate", "told"), action,
                 new TreeMap<>(Map.of("script", script)), new TreeMap<>(), Duration.ofSeconds(20));
     }
 
@@ -117,5 +121,21 @@ class IsolatorTest {
         isolate(Hold.NEVER, stop("web", "false"), stop("db", "sleep 0.1"));
 
         assertThat(awaitEvents(3)).containsExactly("late web", "web killed", "db stopped");
+    }
+
+    @Test
+    void aStartThatIsStillQueuedNeverRunsButOneThatHasBegunEnds() throws IOException {
+        executor.runner().run(1,
+                call("db", AgentAction.START, "touch begun; until [ -e go ]; do sleep 0.02; done; touch up"));
+        executor.runner().run(2, call("web", AgentAction.MONITOR, "until [ -e go ]; do sleep 0.02; done"));
+        executor.runner().run(3, call("web", AgentAction.START, "touch late"));
+        await().until(() -> Files.exists(folder.resolve("begun")));
+
+        isolate(Hold.NEVER, stop("web", ":"), stop("db", ":"));
+        Files.createFile(folder.resolve("go"));
+
+        assertThat(awaitEvents(2)).containsExactly("web stopped", "db stopped");
+        assertThat(folder.resolve("up")).exists();
+        assertThat(folder.resolve("late")).doesNotExist();
     }
 }
