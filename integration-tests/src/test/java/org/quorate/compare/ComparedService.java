@@ -18,7 +18,7 @@ import org.quorate.crmsh.lab.Poller;
 enum ComparedService {
 
     NGINX("nginx"), NGINX_WITH_GRACE("nginx with grace=5s"), DATABASE("database"), DATABASE_ON_A_PAIR(
-            "database on a pair");
+            "database on a pair"), NGINX_ON_TWO_LINKS("nginx on two links");
 
     static final String ADDRESS = "10.77.0.100";
     static final String LOG = "server.log";
@@ -68,7 +68,7 @@ enum ComparedService {
     String configuration(Stack.Product product) {
         var unfenced = product == Stack.Product.PACEMAKER ? "property stonith-enabled=false\n" : "";
         return BOTH + switch (this) {
-            case NGINX -> WEB + "\n" + unfenced;
+            case NGINX, NGINX_ON_TWO_LINKS -> WEB + "\n" + unfenced;
             case NGINX_WITH_GRACE -> WEB + " meta grace=5s\n" + unfenced;
             case DATABASE -> SHOP + ComparedCluster.FENCE_DEVICE;
             case DATABASE_ON_A_PAIR ->

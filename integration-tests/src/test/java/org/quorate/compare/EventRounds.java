@@ -18,6 +18,7 @@ final class EventRounds {
 
     static List<List<EventLane>> all() {
         return List.of(List.of(new EventLane(NGINX, List.of(IdleCost.event()))), List.of(outagesOfNginx()),
+                List.of(LinkEvents.lane()),
                 List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()), List.of(pair()),
                 List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
     }

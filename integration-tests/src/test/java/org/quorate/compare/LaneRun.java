@@ -38,6 +38,9 @@ final class LaneRun implements AutoCloseable {
             if (lane.loadsManyResources()) {
                 Files.writeString(node.seenFromHere(node.disk().resolve("many-resources")), "");
             }
+            if (lane.service() == ComparedService.NGINX_ON_TWO_LINKS) {
+                LinkEvents.prepare(product, node);
+            }
             if (lane.stallsDisks()) {
                 NodeScript.runBundled(node, "own-disk.sh", product.data(node).toString());
             }

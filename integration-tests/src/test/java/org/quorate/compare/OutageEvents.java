@@ -85,7 +85,7 @@ final class OutageEvents {
         });
     }
 
-    private static void awaitTakeover(EventScene scene) throws IOException {
+    static void awaitTakeover(EventScene scene) throws IOException {
         if (!EventScene.within(LIMIT, scene::hasAnswerFromAnother)) {
             scene.harm("no takeover in " + LIMIT.toSeconds() + " s");
         }
