@@ -60,11 +60,11 @@ final class CanaryCluster extends StormCluster {
         for (var node : lab().nodes()) {
             var settings = node.seenFromHere(settings(node));
             Files.writeString(settings,
-                    round.machine().withAllLinks(Files.readString(settings)) + "metrics = 127.0.0.1:7485\n");
+                    withAllLinks(round.machine(), Files.readString(settings)) + "metrics = 127.0.0.1:7485\n");
             // A newcomer's settings are made from these.
             var original = lab().client()
                     .seenFromHere(Path.of("/run/disk/cluster", node.name(), "quorated.conf"));
-            Files.writeString(original, round.machine().withAllLinks(Files.readString(original)));
+            Files.writeString(original, withAllLinks(round.machine(), Files.readString(original)));
             node.kill9();
             lab().runInHolder("cd " + data(node) + "; mount -t tmpfs -o size=48m,mode=700 data \"$PWD\";"
                     + " cp -a . \"$PWD\"");
@@ -112,6 +112,11 @@ final class CanaryCluster extends StormCluster {
             words.add("BAD_DISK");
         }
         return words;
+    }
+
+    /** Puts the heartbeat address of the second link behind each of the first, if there are two. */
+    static String withAllLinks(StormMachine machine, String addresses) {
+        return machine.has(Trait.TWO_LINKS) ? SecondNetwork.addedTo(addresses) : addresses;
     }
 
     private boolean hasBadDisk() {

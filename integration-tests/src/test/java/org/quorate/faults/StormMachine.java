@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
-import org.quorate.cluster.SecondNetwork;
 
 /**
  * What the nodes of a round are like, from their boot on.
@@ -37,11 +36,6 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     boolean has(Trait trait) {
         return traits.contains(trait);
-    }
-
-    /** Puts the heartbeat address of the second link behind each of the first, if there are two. */
-    String withAllLinks(String addresses) {
-        return has(Trait.TWO_LINKS) ? SecondNetwork.addedTo(addresses) : addresses;
     }
 
     boolean isVirtual() {

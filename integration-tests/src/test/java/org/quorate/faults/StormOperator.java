@@ -124,8 +124,8 @@ final class StormOperator {
     private boolean join() throws IOException {
         var newcomer = cluster.lab().client();
         if (setUp.isEmpty()) {
-            var place = round.machine()
-                    .withAllLinks("arbiter " + newcomer.address() + ":7480 " + newcomer.address() + ":7481");
+            var place = CanaryCluster.withAllLinks(round.machine(),
+                    "arbiter " + newcomer.address() + ":7480 " + newcomer.address() + ":7481");
             var said = crm(("cluster add " + Chore.NEWCOMER + " " + place).split(" ", -1)).text();
             // An answer that was lost may have added it.
             setUp = said.contains("already")

@@ -65,8 +65,8 @@ final class TruthJudge {
         var lately = new Period(said.time().from() - ALARM, said.time().until());
         for (var service : seen.round().services()) {
             var name = service.name();
-            if (runsIn(name, new Period(lately.from(), lately.until() + firstSignWithin(service))).findAny()
-.isEmpty()
+            var untilFirstSign = new Period(lately.from(), lately.until() + firstSignWithin(service));
+            if (runsIn(name, untilFirstSign).findAny().isEmpty()
                     && !seen.wasAsked(Chore.Kind.DELETE, name, lately.until())) {
                 return Optional.of(name + " was down");
             }
