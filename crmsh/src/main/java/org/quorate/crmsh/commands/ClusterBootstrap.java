@@ -83,7 +83,8 @@ final class ClusterBootstrap {
      * interruption they can be made anew.
      */
     private String withoutUnusedSetUp() {
-        return "if test -e %1$s; then rm -rf %2$s; elif ! test -e %2$s; then mkdir -p %3$s && : >%1$s; fi; "
+        return ("if ! test -e %2$s; then mkdir -p %3$s && : >%1$s; "
+                + "elif test -e %1$s; then mv -T %2$s \"$(mktemp -d %2$s.old.XXXXXX)\"; fi; ")
                 .formatted(unusedMark(), Hosts.line(setup.toString()),
                         Hosts.line(String.valueOf(setup.getParent())));
     }
