@@ -48,12 +48,17 @@ import org.quorate.state.Outcome;
 import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
+import org.quorate.status.Assessment;
 import org.quorate.status.GuardianTiming;
 import org.quorate.status.Touch;
 
 /** Implements {@link ClusterControl} for this daemon. */
 final class Control implements ClusterControl {
 
+    /** A restarted daemon reads its log and joins in this time, even on a busy machine. */
+    private static final Duration REJOIN = Duration.ofSeconds(8);
+
+    private final long rejoinsUntilNanos;
     private final DaemonSettings settings;
     private final ReplicatedState replicated;
     private final MembershipAssembly membership;
@@ -91,6 +96,8 @@ final class Control implements ClusterControl {
     Control(DaemonSettings settings, Parts parts, ClusterHistory history) {
         this.history = history;
         this.settings = settings;
+        rejoinsUntilNanos = System.nanoTime()
+                + (new RestartMark(settings.folders().run()).isSet() ? REJOIN.toNanos() : 0);
         replicated = parts.replicated();
         membership = parts.membership();
         agents = parts.agents().installed();
@@ -190,6 +197,9 @@ final class Control implements ClusterControl {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
+        if (System.nanoTime() - rejoinsUntilNanos < 0 && !view().quorum().isQuorate()) {
+            notes.add(Assessment.RESTARTED);
+        }
         int links = places.atSetUp().getFirst().heartbeats().size();
         if (state().voters().all().stream().anyMatch(voter -> voter.heartbeats().size() != links)) {
             notes.add("this daemon does not use the changed links yet; type: crm cluster restart");

@@ -20,6 +20,10 @@ record RestartMark(Path run) {
         }
     }
 
+    boolean isSet() {
+        return Files.exists(run.resolve(NAME));
+    }
+
     void clear() {
         var _ = run.resolve(NAME).toFile().delete();
     }

@@ -23,6 +23,9 @@ public record Assessment(Level level, List<String> problems) {
     /** How the note of a node begins whose replica is closed. Its status is then no proof of health. */
     public static final String UNWRITABLE_LOG = "this node cannot write its log";
 
+    /** The note of a daemon that answers before it has read all of its log and heard its peers. */
+    public static final String RESTARTED = "this daemon has just restarted, and is not up to date yet";
+
     /** A node has its lease this long after it asked to join. The request can be 4 s on its way. */
     private static final Duration FIRST_LEASE = Duration.ofSeconds(5);
 
@@ -52,6 +55,9 @@ public record Assessment(Level level, List<String> problems) {
     }
 
     public static Assessment of(ClusterStatus status, Outlook outlook) {
+        if (hasRestarted(status)) {
+            return new Assessment(Level.DEGRADED, List.of(RESTARTED));
+        }
         var critical = new ArrayList<String>();
         var degraded = new ArrayList<String>();
         if (awaitsDaemon(status)) {
@@ -109,12 +115,13 @@ public record Assessment(Level level, List<String> problems) {
                         ? age.compareTo(Command.NodeRestarting.WINDOW) < 0
                         : node.isUp() && age.compareTo(FIRST_LEASE) < 0)
                 .isPresent();
-        // A new daemon answers before it has heard its peers.
-        boolean isNew = status.node(status.source().node())
-                .filter(isStarting.and(self -> self.is(NodeStatus.Presence.RESTARTING))).isPresent();
         long expected = status.nodes().stream().filter(isStarting.or(NodeLine::isUp)).count();
-        return !status.quorum().isQuorate() && status.nodes().stream().anyMatch(isStarting)
-                && (isNew || expected >= status.quorum().majority());
+        return hasRestarted(status) || (!status.quorum().isQuorate()
+                && status.nodes().stream().anyMatch(isStarting) && expected >= status.quorum().majority());
+    }
+
+    private static boolean hasRestarted(ClusterStatus status) {
+        return status.remarks().notes().contains(RESTARTED);
     }
 
     private static String absence(ClusterStatus status, String node) {

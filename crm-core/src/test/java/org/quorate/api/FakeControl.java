@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
@@ -64,6 +65,7 @@ public final class FakeControl implements ClusterControl {
     private static final AgentMetadata.Parameter PASSWORD = new AgentMetadata.Parameter("password", "string",
             "", "", Set.of(), "", "");
 
+    private final List<String> notes = new ArrayList<>();
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private ClusterState state = ClusterState.EMPTY;
     /** The states that this node still has to pass through, oldest first. */
@@ -325,5 +327,14 @@ public final class FakeControl implements ClusterControl {
     @Override
     public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
         return CompletableFuture.failedFuture(new IllegalStateException("there is no connection"));
+    }
+
+    void note(String note) {
+        notes.add(note);
+    }
+
+    @Override
+    public List<String> notes() {
+        return Stream.concat(ClusterControl.super.notes().stream(), notes.stream()).toList();
     }
 }

@@ -209,16 +209,14 @@ class LapsesTest {
     }
 
     @Test
-    void aRestartedDaemonThatHasHeardNobodyYetIsNotCritical() {
-        control.change(state -> state.with(N1, Objects.requireNonNull(state.nodes().get(N1))
-                .withPresence(NodeStatus.Presence.RESTARTING, Instant.EPOCH, 1))
-                .with(N2, Objects.requireNonNull(state.nodes().get(N2))
-                        .withPresence(NodeStatus.Presence.LOST, Instant.EPOCH, 1)));
+    void aRestartedDaemonThatHasNotReadItsLogYetIsNotCritical() {
         control.loseQuorum();
+        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.CRITICAL);
 
-        assertThat(Assessment.awaitsDaemon(StatusMaking.of(control, Instant.EPOCH.plusSeconds(5)))).isTrue();
-        assertThat(Assessment.awaitsDaemon(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))))
-                .isFalse();
+        control.note(Assessment.RESTARTED);
+
+        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.DEGRADED);
+        assertThat(Assessment.awaitsDaemon(status())).isTrue();
     }
 
     @Test
