@@ -212,5 +212,9 @@ class JoinIT {
         assertThat(must("n1", "crm configure show")).contains("db inf: db2", "site=b")
                 .doesNotContain("n2", "standby");
         lab.eventually("n1", "crm cluster health >/run/health && ! grep keys: /run/health");
+
+        assertThat(must("n2", "crm cluster stop && crm cluster change-node --name db2"))
+                .contains("this node is db2");
+        assertThat(type("n2", "crm status").exit()).as("a daemon that was stopped stays off").isNotZero();
     }
 }

@@ -1,6 +1,8 @@
 package org.quorate.crmsh.commands;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,8 @@ final class ChangeNodeCommand {
     private final Session session;
     private final Runnable stop;
     private final Hosts hosts;
+    /** This file exists from before the command stops the daemon until it has started it again. */
+    private final Path mark;
     private final Map<String, String> settings;
 
     /** Where to join, and the token for it. */
@@ -34,6 +38,7 @@ final class ChangeNodeCommand {
     ChangeNodeCommand(Session session, Runnable stop) {
         this.session = session;
         this.stop = stop;
+        mark = Path.of(session.place().settings().toAbsolutePath() + ".changing");
         hosts = new Hosts(session, ENROL_LIMIT);
         settings = DaemonPlace.values(session.place().settings());
     }
@@ -56,7 +61,7 @@ final class ChangeNodeCommand {
         if (name.equals(before) && place.equals(was) && !options.has("--token")) {
             // An interrupted command may have written the new settings.
             if (options.has("--name") || options.has("--interface")) {
-                startIfOff(name);
+                startIfInterrupted(name);
             }
             if (!DaemonStarter.answers(session.place()) || !finish(name)) {
                 session.say("this node is " + name + " at " + place.get(1) + "; change that with --name or "
@@ -90,7 +95,7 @@ final class ChangeNodeCommand {
 
     private void change(String before, String name, List<String> place, Optional<Ticket> given) {
         if (given.isEmpty()) {
-            startIfOff(before);
+            startIfInterrupted(before);
         }
         boolean wasRunning = DaemonStarter.answers(session.place());
         if (wasRunning && !name.equals(before)
@@ -104,6 +109,9 @@ final class ChangeNodeCommand {
                 place.stream()).toArray(String[]::new));
         if (wasRunning) {
             enrol("--check " + enrolment, ticket, "This node goes on as before.");
+        }
+        hosts.run(Hosts.HERE, ": >" + Hosts.line(mark.toString())).orRefuse();
+        if (wasRunning) {
             stop.run();
         }
         enrol(enrolment, ticket, "To go on as before: crm cluster start. Or " + WITH_TOKEN);
@@ -113,8 +121,9 @@ final class ChangeNodeCommand {
         finish(name);
     }
 
-    private void startIfOff(String name) {
-        if (DaemonStarter.answers(session.place())) {
+    /** A daemon that somebody has stopped on purpose stays off. */
+    private void startIfInterrupted(String name) {
+        if (Files.notExists(mark) || DaemonStarter.answers(session.place())) {
             return;
         }
         try {
@@ -149,6 +158,7 @@ final class ChangeNodeCommand {
      * Puts the new name into the configuration, which also ends the node's standby. False if that is done.
      */
     private boolean finish(String name) {
+        var _ = mark.toFile().delete();
         var staging = new Staging(session);
         var former = staging.now().node(new NodeName(name))
                 .map(node -> node.attributes().values().get("quorate-renamed-from"));
