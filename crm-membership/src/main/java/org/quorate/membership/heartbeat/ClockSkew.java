@@ -9,14 +9,18 @@ import java.time.Duration;
 final class ClockSkew {
 
     private static final long TOLERATED_MS = 1000;
+    /** A wrong clock keeps its distance, and the age of a backlog does not. */
+    private static final long STEADY_MS = 250;
     private static final Duration LASTING = Duration.ofSeconds(3);
 
     private boolean wasApart;
     private long apartSince;
+    private long firstApartMs;
 
     /** Takes one datagram's difference. Returns whether all were too large for {@link #LASTING}. */
     boolean lasts(long apartMs, long now) {
-        if (!wasApart) {
+        if (!wasApart || Math.abs(apartMs - firstApartMs) > STEADY_MS) {
+            firstApartMs = apartMs;
             apartSince = now;
         }
         wasApart = Math.abs(apartMs) > TOLERATED_MS;

@@ -21,6 +21,13 @@ class ClockSkewTest {
         }
     }
 
+    @Test
+    void aBacklogThatAStarvedThreadReadsSlowlyIsNoSkew() {
+        for (int second = 0; second < 10; second++) {
+            assertThat(skew.lasts(1100 + 300L * second, second * SECOND)).isFalse();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1001, -1001})
     void aWrongClockCountsAfterThreeSecondsAndUntilItIsSet(long apartMs) {
