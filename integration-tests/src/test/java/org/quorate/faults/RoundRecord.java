@@ -68,6 +68,8 @@ record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period ch
         /** The kinds of docs/design/membership.md. */
         static final int RENEW = 16;
         static final int ANSWER = 17;
+        /** By ARP. Its sender is the announced address. */
+        static final int ANNOUNCEMENT = 0;
 
         static List<Heartbeat> read(String trace) {
             return Sign.words(trace).stream().map(words -> new Heartbeat(words[0], words[1],

@@ -78,8 +78,17 @@ record StormService(String name, Kind kind, Manner manner, String home) {
             case PAUSED -> canary;
             case STOPPED -> canary + " meta on-lease-loss=stop";
             case DATA -> canary + " meta isolation=fence";
-            case ADDRESS -> "ocf:quorate:IPaddr params ip=10.77.0.100";
-            case AT_LEAST_ONE -> "ocf:quorate:IPaddr params ip=10.77.0.101 meta exclusivity=at-least-one";
+            case ADDRESS -> "ocf:quorate:IPaddr params ip=" + ip();
+            case AT_LEAST_ONE -> "ocf:quorate:IPaddr params ip=" + ip() + " meta exclusivity=at-least-one";
         } + " op monitor interval=10s\nlocation " + name + "-home " + name + " 100: " + home + "\n";
+    }
+
+    /** Empty unless it is an address. */
+    String ip() {
+        return switch (kind) {
+            case ADDRESS -> "10.77.0.100";
+            case AT_LEAST_ONE -> "10.77.0.101";
+            case PAUSED, STOPPED, DATA -> "";
+        };
     }
 }

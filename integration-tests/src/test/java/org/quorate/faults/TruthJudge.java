@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.faults.RoundRecord.Heartbeat;
 import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
 import org.quorate.faults.Testimony.Said;
@@ -165,20 +166,31 @@ final class TruthJudge {
         if (told.losses().size() > 1 && blow.kind() != Blow.Kind.LOSS) {
             found.add("one fault has " + told.losses().size() + " incidents");
         }
-        Stream.of("address", "gateway").flatMap(address -> wrongOutage(address).stream()).forEach(found::add);
+        seen.round().services().stream().filter(service -> !service.ip().isEmpty())
+                .flatMap(address -> wrongOutage(address).stream()).forEach(found::add);
         return found;
     }
 
-    /** For an address that was gone once, and came back on another node. */
-    private Optional<String> wrongOutage(String address) {
+    /**
+     * For an address that was gone once, and came back on another node. A new client reaches it at once, and
+     * one that knew the former owner only after its announcement.
+     */
+    private Optional<String> wrongOutage(StormService service) {
+        var address = service.name();
         var both = runsIn(address, seen.storm()).sorted(Comparator.comparingLong(Running::from)).toList();
         if (both.size() != 2 || both.getFirst().node().equals(both.getLast().node())) {
             return Optional.empty();
         }
         long real = both.getLast().from() - both.getFirst().until();
+        long announced = seen.wire().stream()
+                .filter(one -> one.kind() == Heartbeat.ANNOUNCEMENT && one.sender().equals(service.ip()))
+                .mapToLong(one -> one.at() - both.getFirst().until()).filter(after -> after > 0).min()
+                .orElse(real);
+        long tolerance = seen.round().machine().detection();
         long said = told.losses().stream().mapToLong(loss -> loss.outages().getOrDefault(address, 0L)).sum();
         return Optional.of(address + " was gone for " + Micros.asSeconds(real) + ", but the history says "
                 + Micros.asSeconds(said))
-                .filter(_ -> real > 0 && Math.abs(real - said) > seen.round().machine().detection());
+                .filter(_ -> real > 0 && (said < real - tolerance
+                        || said > Math.max(real, announced) + tolerance));
     }
 }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.faults.RoundRecord.Heartbeat;
 import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
 import org.quorate.faults.Testimony.Attempt;
@@ -21,6 +22,7 @@ class TruthJudgeTest {
 
     private final List<Struck> blows = new ArrayList<>();
     private final List<Sign> signs = new ArrayList<>();
+    private final List<Heartbeat> wire = new ArrayList<>();
     private final List<Said> verdicts = new ArrayList<>();
     private final List<Attempt> commits = new ArrayList<>();
     private final List<ToldLoss> losses = new ArrayList<>();
@@ -50,7 +52,7 @@ class TruthJudgeTest {
         var round = new StormRound(1, StormShape.THREE, new StormMachine(0, 2, List.of()), List.of(),
                 new Chore(chore, "", Duration.ZERO));
         return new TruthJudge(
-                new RoundRecord(round, period(0, 60), blows, period(0, 60), List.of(), List.of(), List.of(),
+                new RoundRecord(round, period(0, 60), blows, period(0, 60), List.of(), List.of(), wire,
                         signs),
                 new Testimony(Map.of("n2", said(0, 0)), verdicts, commits, List.of(), forecast, losses))
                 .objections();
@@ -113,5 +115,19 @@ class TruthJudgeTest {
         losses.add(new ToldLoss("n2", Map.of("address", 1000L)));
         assertThat(String.join("\n", objections())).contains("wrong that address stays down", "blames n2",
                 "has 2 incidents", "address was gone for");
+    }
+
+    @Test
+    void anOutageMayLastUntilTheFirstAnnouncementOfTheAddress() {
+        strike(Blow.Kind.POWER_LOSS);
+        runs("address", "n2", 13, 60);
+        losses.add(new ToldLoss("n1", Map.of("address", 4_500_000L)));
+        assertThat(objections()).hasSize(1);
+
+        wire.add(new Heartbeat("10.77.0.100", "all", Heartbeat.ANNOUNCEMENT, 14_000_000));
+        assertThat(objections()).isEmpty();
+
+        wire.add(new Heartbeat("10.77.0.100", "all", Heartbeat.ANNOUNCEMENT, 13_900_000));
+        assertThat(objections()).hasSize(1);
     }
 }
