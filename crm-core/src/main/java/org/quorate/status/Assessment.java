@@ -109,15 +109,24 @@ public record Assessment(Level level, List<String> problems) {
 
     /** Whether the quorum lacks only a daemon that restarts as planned, or has just joined. */
     public static boolean awaitsDaemon(ClusterStatus status) {
-        Predicate<NodeLine> isStarting = node -> node.life().flatMap(NodeLine.Life::since)
+        Predicate<NodeLine> isStarting = node -> isStarting(status, node);
+        long expected = status.nodes().stream().filter(isStarting.or(NodeLine::isUp)).count();
+        return hasRestarted(status) || (!status.quorum().isQuorate()
+                && status.nodes().stream().anyMatch(isStarting) && expected >= status.quorum().majority());
+    }
+
+    /** Whether some daemon restarts as planned, or has just joined. Time alone ends that. */
+    public static boolean hasStartingDaemon(ClusterStatus status) {
+        return hasRestarted(status) || status.nodes().stream().anyMatch(node -> isStarting(status, node));
+    }
+
+    private static boolean isStarting(ClusterStatus status, NodeLine node) {
+        return node.life().flatMap(NodeLine.Life::since)
                 .map(since -> Duration.between(since, status.source().at()).abs())
                 .filter(age -> node.is(NodeStatus.Presence.RESTARTING)
                         ? age.compareTo(Command.NodeRestarting.WINDOW) < 0
                         : node.isUp() && age.compareTo(FIRST_LEASE) < 0)
                 .isPresent();
-        long expected = status.nodes().stream().filter(isStarting.or(NodeLine::isUp)).count();
-        return hasRestarted(status) || (!status.quorum().isQuorate()
-                && status.nodes().stream().anyMatch(isStarting) && expected >= status.quorum().majority());
     }
 
     private static boolean hasRestarted(ClusterStatus status) {

@@ -15,9 +15,15 @@ public record LapseAlarm(Assessment.Level told) {
 
     /** A node without quorum has an alert for that, and cannot tell that a lapse is over. */
     public LapseAlarm after(ClusterStatus status) {
-        return status.quorum().isQuorate() && !status.touch().catchesUp()
+        return status.quorum().isQuorate() && !status.touch().catchesUp() && !mayBeANewLink(status)
                 ? new LapseAlarm(status.touch().level())
                 : this;
+    }
+
+    /** An added link carries nothing until the daemons at both of its ends have restarted. */
+    private boolean mayBeANewLink(ClusterStatus status) {
+        return told == Assessment.Level.OK && Assessment.hasStartingDaemon(status) && status.touch().lapses()
+                .stream().allMatch(lapse -> lapse.kind() == Lapse.Kind.HEARTBEATS_FAIL);
     }
 
     /** The variables for an alert agent, without the prefix. */

@@ -49,6 +49,7 @@ class LapsesTest {
     private final Map<NodeName, Long> applied = new TreeMap<>(Map.of(N1, 7L, N2, 7L));
     private final List<Link> links = new ArrayList<>();
     private final List<String> alerts = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
     private boolean hasDc = true;
     private LapseTally tally = LapseTally.NONE;
     private LapseAlarm alarm = LapseAlarm.NONE;
@@ -62,7 +63,7 @@ class LapsesTest {
     /** As a shell gets it. */
     private ClusterStatus status() {
         control.inTouch = new Touch(tally.lapses(look()), links);
-        return StatusJson.status(JsonAt.root(StatusJson.json(StatusMaking.of(control, Instant.EPOCH))));
+        return StatusJson.status(JsonAt.root(StatusJson.json(StatusMaking.of(control, now))));
     }
 
     private Assessment after(int looks) {
@@ -229,5 +230,20 @@ class LapsesTest {
         control.change(_ -> story.state());
 
         assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
+    }
+
+    @Test
+    void aLinkThatCarriesNothingIsShownAtOnceButAlertedOnlyAfterTheRestarts() {
+        control.change(state -> state.with(N1, Objects.requireNonNull(state.nodes().get(N1))
+                .withPresence(NodeStatus.Presence.MEMBER, now, 1)));
+        link(Passage.PASSES, Passage.PASSES);
+        link(Passage.FAILS, Passage.UNKNOWN);
+
+        assertThat(after(4).level()).isEqualTo(Level.DEGRADED);
+        assertThat(alerts).isEmpty();
+
+        now = now.plusSeconds(5);
+        after(1);
+        assertThat(alerts).singleElement().asString().startsWith("1 link 1 from n1 to n2");
     }
 }

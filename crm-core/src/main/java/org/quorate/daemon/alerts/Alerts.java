@@ -112,7 +112,7 @@ public final class Alerts implements AutoCloseable {
                     var status = StatusMaking.of(control, Instant.now());
                     lapses.event(status).ifPresent(event -> tell(control.state(), event));
                     lapses = lapses.after(status);
-                    awaitsDaemon = Assessment.awaitsDaemon(status);
+                    awaitsDaemon = Assessment.hasStartingDaemon(status);
                     var step = alarms.step(status, steady);
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));
