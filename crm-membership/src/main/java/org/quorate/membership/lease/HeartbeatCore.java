@@ -52,7 +52,7 @@ public final class HeartbeatCore {
                 step.detector = step.detector.watching(members, step.now);
             case HeartbeatEvent.HandOverAsked(var to) -> ContactPhase.handOver(step, to);
             case HeartbeatEvent.Asked(var question) -> TakeoverPhase.open(step, question);
-            case HeartbeatEvent.Withdrawn(var id) -> step.takeovers = Sorted.without(step.takeovers, id);
+            case HeartbeatEvent.Withdrawn(var id) -> TakeoverPhase.withdraw(step, id);
         }
     }
 }

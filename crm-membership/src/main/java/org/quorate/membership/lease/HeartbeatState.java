@@ -17,7 +17,7 @@ import org.quorate.membership.Timings;
 /**
  * The immutable heartbeat state of one node.
  *
- * @param takeovers the open takeover questions, by id
+ * @param takeovers the open takeover questions, by the id in their datagrams
  * @param renewedAt when the last Renew was sent; far in the past before the first
  */
 public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook book, Contact contact,

@@ -16,13 +16,35 @@ final class TakeoverPhase {
 
     private TakeoverPhase() {}
 
+    /**
+     * The resources of a lost node bring equal questions. If each had its own datagrams and retries, they
+     * would keep this thread from the renewals of the lease.
+     */
     static void open(HeartbeatStep step, TakeoverQuestion question) {
-        if (step.takeovers.size() >= MOST_OPEN) {
+        int open = 0;
+        var progress = TakeoverProgress.of(question, step.now);
+        for (var takeover : step.takeovers.values()) {
+            open += takeover.waiting().size();
+            if (takeover.answers(question)) {
+                progress = takeover.with(question.id());
+            }
+        }
+        if (open >= MOST_OPEN) {
             step.tell(new MembershipEvent.Notice("takeover question " + question.id() + " was dropped: "
                     + MOST_OPEN + " are open"));
             return;
         }
-        step.takeovers = Sorted.with(step.takeovers, question.id(), TakeoverProgress.of(question, step.now));
+        step.takeovers = Sorted.with(step.takeovers, progress.question().id(), progress);
+    }
+
+    static void withdraw(HeartbeatStep step, long id) {
+        for (var takeover : step.takeovers.values()) {
+            if (takeover.waiting().contains(id)) {
+                step.takeovers = takeover.waiting().size() == 1
+                        ? Sorted.without(step.takeovers, takeover.question().id())
+                        : Sorted.with(step.takeovers, takeover.question().id(), takeover.without(id));
+            }
+        }
     }
 
     static void take(HeartbeatStep step, NodeName voter, Message.TakeoverTell tell) {
@@ -55,7 +77,7 @@ final class TakeoverPhase {
             long id = takeover.question().id();
             long clearedAt = takeover.clearedAt(step.standings());
             if (clearedAt != Majority.NONE && clearedAt <= step.now) {
-                step.tell(new MembershipEvent.TakeoverCleared(id));
+                takeover.waiting().forEach(each -> step.tell(new MembershipEvent.TakeoverCleared(each)));
                 step.takeovers = Sorted.without(step.takeovers, id);
             } else {
                 step.wakeBy(clearedAt == Majority.NONE ? takeover.nextAskAt() : clearedAt);

@@ -1,5 +1,7 @@
 package org.quorate.membership.lease;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
@@ -8,12 +10,13 @@ import org.quorate.membership.VoterList;
 /**
  * The progress of a takeover question.
  *
+ * @param waiting the ids of the open questions that ask the same, and so share its datagrams
  * @param readyAt for each voter that has confirmed, when its last "member" answers to all owners are old
  *     enough. Such a voter has applied the loss of every owner, so it never answers "member" to them again.
  * @param asked how often the voters were asked
  * @param nextAskAt when the voters that have not confirmed are asked again
  */
-record TakeoverProgress(TakeoverQuestion question, Readings<NodeName> readyAt, int asked,
+record TakeoverProgress(TakeoverQuestion question, List<Long> waiting, Readings<NodeName> readyAt, int asked,
         long nextAskAt) {
 
     /** The first retry comes after the period divided by this. Then the pauses double. */
@@ -21,7 +24,25 @@ record TakeoverProgress(TakeoverQuestion question, Readings<NodeName> readyAt, i
     private static final int SLOWEST = 4;
 
     static TakeoverProgress of(TakeoverQuestion question, long now) {
-        return new TakeoverProgress(question, Readings.empty(), 0, now);
+        return new TakeoverProgress(question, List.of(question.id()), Readings.empty(), 0, now);
+    }
+
+    /** A confirmation stays true, so it also counts for an equal question that was asked after it. */
+    boolean answers(TakeoverQuestion other) {
+        return other.requiredIndex() == question.requiredIndex() && other.owners().equals(question.owners())
+                && other.leastAge().equals(question.leastAge());
+    }
+
+    TakeoverProgress with(long id) {
+        var more = new ArrayList<>(waiting);
+        more.add(id);
+        return new TakeoverProgress(question, List.copyOf(more), readyAt, asked, nextAskAt);
+    }
+
+    TakeoverProgress without(long id) {
+        var fewer = new ArrayList<>(waiting);
+        fewer.remove(Long.valueOf(id));
+        return new TakeoverProgress(question, List.copyOf(fewer), readyAt, asked, nextAskAt);
     }
 
     /**
@@ -36,12 +57,12 @@ record TakeoverProgress(TakeoverQuestion question, Readings<NodeName> readyAt, i
         long youngest = tell.memberAges().stream().mapToLong(Long::longValue).min().orElse(Long.MAX_VALUE);
         long missing = Math.max(0, question.leastAge().toNanos() - youngest);
         long ready = Math.min(now + missing, readyAt.get(voter, Long.MAX_VALUE));
-        return new TakeoverProgress(question, readyAt.with(voter, ready), asked, nextAskAt);
+        return new TakeoverProgress(question, waiting, readyAt.with(voter, ready), asked, nextAskAt);
     }
 
     /** Drops the answers of voters that have left the list. */
     TakeoverProgress afterVoterChange(VoterList before, VoterList now) {
-        return new TakeoverProgress(question, readyAt.only(voter -> now.keeps(before, voter)), asked,
+        return new TakeoverProgress(question, waiting, readyAt.only(voter -> now.keeps(before, voter)), asked,
                 nextAskAt);
     }
 
@@ -51,7 +72,7 @@ record TakeoverProgress(TakeoverQuestion question, Readings<NodeName> readyAt, i
      */
     TakeoverProgress askedAt(long now, long period) {
         long pause = Math.min(period, (period / SOON) << Math.min(asked, SLOWEST));
-        return new TakeoverProgress(question, readyAt, asked + 1, now + pause);
+        return new TakeoverProgress(question, waiting, readyAt, asked + 1, now + pause);
     }
 
     /** When a majority clears the takeover; {@link Majority#NONE} if too few voters have confirmed. */

@@ -151,4 +151,35 @@ class TakeoverProgressTest {
 
         assertThat(cleared(y)).isTrue();
     }
+
+    @Test
+    void theQuestionsOfManyResourcesCostTheDatagramsOfOneEvenIfTheFirstIsWithdrawn() {
+        var y = yAfterLossOf(9, owner(X));
+        for (long id = ID + 1; id <= ID + 200; id++) {
+            y.on(new HeartbeatEvent.Asked(
+                    new TakeoverQuestion(id, 9, List.of(owner(X)), Scene.TIMINGS.takeoverWait())));
+        }
+        y.on(new HeartbeatEvent.Withdrawn(ID)).passes(100);
+        assertThat(y.sent(Z, Message.TakeoverAsk.class).size()).isEqualTo(5);
+
+        y.hears(Z, tell(9, 60_000)).passes(1000);
+
+        assertThat(y.told(MembershipEvent.TakeoverCleared.class)).hasSize(200).doesNotHaveDuplicates()
+                .doesNotContain(new MembershipEvent.TakeoverCleared(ID));
+    }
+
+    @Test
+    void anAnswerClearsNoQuestionWithALaterLossAnotherOwnerOrALongerWait() {
+        var y = yAfterLossOf(9, owner(X));
+        var wait = Scene.TIMINGS.takeoverWait();
+        List.of(new TakeoverQuestion(1, 10, List.of(owner(X)), wait),
+                new TakeoverQuestion(2, 9, List.of(owner(Z)), wait),
+                new TakeoverQuestion(3, 9, List.of(owner(X)), wait.plusSeconds(5)))
+                .forEach(question -> y.on(new HeartbeatEvent.Asked(question)));
+
+        y.hears(Z, tell(9, 600)).passes(1000);
+
+        assertThat(y.told(MembershipEvent.TakeoverCleared.class))
+                .containsExactly(new MembershipEvent.TakeoverCleared(ID));
+    }
 }
