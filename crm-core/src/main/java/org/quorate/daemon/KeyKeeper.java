@@ -244,7 +244,9 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     @Override
     public List<String> advice() {
         return keys.isSecure()
-                ? Stream.of(duties().advice(), stale(), staleAuthority()).flatMap(List::stream).toList()
+                ? Stream.of(duties().advice(), stale(), staleAuthority(),
+                        ApiCertificates.advice(control.state().cib().access().authority()))
+                        .flatMap(List::stream).toList()
                 : List.of();
     }
 

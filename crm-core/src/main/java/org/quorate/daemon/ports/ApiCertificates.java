@@ -53,6 +53,14 @@ public final class ApiCertificates implements TlsServer.Identity {
         }
     }
 
+    /** Tokens pin the CA, so only the operator can replace one that an earlier release has made. */
+    public static List<String> advice(Optional<Access.Authority> agreed) {
+        return agreed.filter(authority -> !CertificateAuthority.hasKeyIdentifier(authority.certificate()))
+                .map(_ -> "strict clients, such as Python 3.13, refuse the API's CA; for a new one, revoke "
+                        + "every token and grant new ones: crm access list")
+                .stream().toList();
+    }
+
     @Override
     public synchronized SSLSocketFactory current() throws IOException {
         var agreed = control.state().cib().access().authority();

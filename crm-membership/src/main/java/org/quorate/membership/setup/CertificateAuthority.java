@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.MessageDigest;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
@@ -14,6 +15,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.quorate.membership.NodeName;
@@ -36,9 +39,12 @@ public final class CertificateAuthority {
     private static final int DAYS = 7300;
     /** Certificates are backdated, so that a node whose clock is behind accepts them. */
     private static final int DAYS_BACK = 1;
+    private static final int KEY_IDENTIFIER_BYTES = 20;
     private static final int SERIAL_BITS = 127;
     private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
     private static final String COMMON_NAME = "2.5.4.3";
+    private static final String SUBJECT_KEY = "2.5.29.14";
+    private static final String AUTHORITY_KEY = "2.5.29.35";
     private static final String KEY_USAGE = "2.5.29.15";
     private static final String ALTERNATIVE_NAME = "2.5.29.17";
     private static final String BASIC_CONSTRAINTS = "2.5.29.19";
@@ -224,12 +230,31 @@ public final class CertificateAuthority {
         var validity = Der.sequence(Der.time(validSince.isBefore(backdated) ? validSince : backdated),
                 Der.time(now.plus(DAYS, ChronoUnit.DAYS)));
         var serial = Der.integer(new BigInteger(SERIAL_BITS, random).setBit(0));
+        var all = new ArrayList<>(List.of(extensions));
+        all.add(extension(SUBJECT_KEY, Critical.NO, Der.octets(identifier(key))));
+        all.add(extension(AUTHORITY_KEY, Critical.NO,
+                Der.sequence(Der.choice(0, identifier(keys.getPublic())))));
         var content = Der.sequence(Der.tagged(0, Der.integer(BigInteger.TWO)), serial, algorithm, named(name),
-                validity, named(subject), key.getEncoded(), Der.tagged(3, Der.sequence(extensions)));
+                validity, named(subject), key.getEncoded(),
+                Der.tagged(3, Der.sequence(all.toArray(byte[][]::new))));
         var signature = Signature.getInstance(Pem.SIGNATURE);
         signature.initSign(keys.getPrivate());
         signature.update(content);
         return Der.sequence(content, algorithm, Der.bits(0, signature.sign()));
+    }
+
+    private static byte[] identifier(PublicKey key) throws GeneralSecurityException {
+        return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()),
+                KEY_IDENTIFIER_BYTES);
+    }
+
+    /** Strict clients refuse a CA without one (RFC 5280, 4.2.1.2). Those of earlier releases have none. */
+    public static boolean hasKeyIdentifier(String certificate) {
+        try {
+            return Pem.certificate(certificate).getExtensionValue(SUBJECT_KEY) != null;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
     }
 
     private static byte[] named(String commonName) {

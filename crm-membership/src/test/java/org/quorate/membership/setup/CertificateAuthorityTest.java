@@ -3,6 +3,7 @@ package org.quorate.membership.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.PKIXParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -66,5 +68,22 @@ class CertificateAuthorityTest {
         try (var stream = Files.newInputStream(file)) {
             return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(stream);
         }
+    }
+
+    @Test
+    void opensslsStrictCheckTakesTheCertificateOfTheApi(@TempDir Path folder)
+            throws IOException, GeneralSecurityException, InterruptedException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/openssl")), "needs openssl (apt-get install openssl)");
+        var authority = CertificateAuthority.ofApi();
+        Files.writeString(folder.resolve("ca.pem"), authority.own());
+        Files.writeString(folder.resolve("api.pem"),
+                authority.certifyServer(List.of("n1", "10.0.0.1"), Pem.newKeys().getPublic(), Instant.now()));
+
+        var openssl = new ProcessBuilder("/usr/bin/openssl", "verify", "-x509_strict", "-purpose",
+                "sslserver", "-CAfile", "ca.pem", "api.pem").directory(folder.toFile())
+                .redirectErrorStream(true).start();
+
+        assertThat(openssl.getInputStream()).hasContent("api.pem: OK");
+        assertThat(openssl.waitFor()).isZero();
     }
 }
