@@ -237,6 +237,7 @@ final class PlainXml {
     }
 
     private void end() {
+        check(!open.isEmpty());
         var last = open.removeLast();
         check(name().equals(last.start().name()));
         skipBlanks();
