@@ -162,7 +162,9 @@ final class ConfigurationLines {
     }
 
     private static ResourceRole role(String word) {
-        return new ResourceRole(new ResourceId(word), Role.STARTED);
+        var parts = word.split(":", 2);
+        return new ResourceRole(new ResourceId(parts[0]),
+                parts.length == 1 ? Role.STARTED : Role.parse(parts[1]).orElseThrow());
     }
 
     private static Score score(String word) {
