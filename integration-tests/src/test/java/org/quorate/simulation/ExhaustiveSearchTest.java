@@ -3,6 +3,7 @@ package org.quorate.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.simulation.exhaustive.Instance.promoted;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -68,6 +69,14 @@ class ExhaustiveSearchTest {
                         givenAway),
                 new Planted("reattached though given away", PlantedInState.ReattachedThoughGivenAway::new,
                         givenAway),
+                new Planted("no age, with graces", PlantedInMembership.NoAge::new,
+                        coarse.withGrace(Duration.ZERO)),
+                new Planted("a takeover does not wait out the grace",
+                        PlantedInMembership.ShortenedTimesForAll::new,
+                        coarse.withGrace(Duration.ofSeconds(5))),
+                new Planted("a paused resource resumes for a lost incarnation",
+                        PlantedInMembership.SameIncarnationReturns::new,
+                        Instance.paused(Opening.CLOSED, new Limits(2, 1, 0, 0, 0, 3))),
                 new Planted("lease from receipt", PlantedInMembership.LeaseFromReceipt::new,
                         Instance.threeVotersCoarsely(new Limits(2, 1, 0, 1, 0, 2))),
                 new Planted("no drift margin, clocks off by 1 %", PlantedInMembership.NoDriftMargin::new,

@@ -1,7 +1,9 @@
 package org.quorate.simulation.exhaustive;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
@@ -48,7 +50,22 @@ public final class Exhaustive {
     public static List<Task> ofSize(int size) {
         var tasks = new ArrayList<>(started(size));
         tasks.addAll(promoted(size));
+        long most = size == 1 ? 120_000 : 8_000_000;
+        tasks.addAll(tasks.stream().map(task -> new Task(task.instance().withGrace(Duration.ZERO),
+                size == 1 ? most : task.most())).toList());
+        tasks.addAll(patient(most));
         return List.copyOf(tasks);
+    }
+
+    /** The searches in which a resource has time to come back, or is paused. */
+    private static List<Task> patient(long most) {
+        var grace = Duration.ofSeconds(5);
+        return Stream.of(Instance.twoAndArbiterCoarsely(new Limits(2, 1, 0, 0, 0, 3)).withGrace(grace),
+                Instance.promoted(Owned.PROMOTED, Opening.AT_REST, new Limits(2, 1, 0, 0, 0, 3))
+                        .withGrace(grace),
+                Instance.paused(Opening.CLOSED, new Limits(2, 1, 1, 0, 0, 5)),
+                Instance.paused(Opening.PAUSED_AND_BACK, new Limits(4, 1, 0, 0, 0, 6)))
+                .map(instance -> new Task(instance, most)).toList();
     }
 
     /** The searches that check that a primitive is started on at most one node. */

@@ -37,6 +37,8 @@ public final class Exploration {
             case GIVEN_AWAY -> begun.givenAway(atRest);
             case MOVING -> begun.moving(atRest);
             case RESTARTING -> begun.restarting(atRest);
+            case CLOSED -> begun.closed(atRest);
+            case PAUSED_AND_BACK -> begun.pausedAndBack(atRest);
         };
         moves = new NextSteps(instance, seams, hosts, journal, atRest.newest());
     }

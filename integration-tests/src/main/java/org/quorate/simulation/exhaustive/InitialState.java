@@ -56,6 +56,9 @@ final class InitialState {
         var whole = settled(new SearchState(0, empty, down.stream()
                 .map(p -> hosts.react(p, 0, new LocalEvent.Restart(empty)).after()).toList(),
                 Spent.NOTHING));
+        if (instance.grace().isPresent()) {
+            whole = agreed(whole, new Command.TurnOnGraces(NextSteps.AT));
+        }
         var configured = journal.append(whole.newest(), configuration()).entry().orElseThrow();
         whole = settled(whole.with(configured));
         if (whole.active() != 1) {
@@ -96,6 +99,23 @@ final class InitialState {
         return caughtUp(next(atRest.with(asked), owner, moves::offers));
     }
 
+    /** See {@link Instance.Opening#CLOSED}. */
+    SearchState closed(SearchState atRest) {
+        var whole = moves.later(moves.later(atRest));
+        var machine = whole.host(first(atRest, Host::isActive)).machine;
+        if (!machine.isClosed() || machine.service() != MachineState.Service.PAUSED) {
+            throw new IllegalStateException("the guardian has not paused the resource: " + machine);
+        }
+        return whole;
+    }
+
+    /** See {@link Instance.Opening#PAUSED_AND_BACK}. */
+    SearchState pausedAndBack(SearchState atRest) {
+        var owner = first(atRest, Host::isActive);
+        var loss = new Command.NodeLost(owner, atRest.newest().state().incarnation(owner), "", NextSteps.AT);
+        return caughtUp(next(caughtUp(agreed(closed(atRest), loss)), owner, moves::offers));
+    }
+
     private SearchState caughtUp(SearchState from) {
         var whole = from;
         for (var host : from.hosts()) {
@@ -122,7 +142,7 @@ final class InitialState {
 
     private SearchState caughtUp(SearchState whole, NodeName name) {
         return whole.with(
-                hosts.react(whole.host(name), 0, new LocalEvent.CatchUp(whole.newest())).after());
+                hosts.react(whole.host(name), whole.time(), new LocalEvent.CatchUp(whole.newest())).after());
     }
 
     private SearchState agreed(SearchState whole, Command command) {
@@ -182,6 +202,8 @@ final class InitialState {
         if (instance.owned() != Owned.STARTED) {
             edits.addAll(promotable(db));
         }
+        instance.grace().ifPresent(
+                grace -> edits.add(new ConfigurationEdit.SetMeta(db, "grace", grace.toMillis() + "ms")));
         return new Command.EditConfiguration("db", NextSteps.AT, new Origin("root", "n1", "search"), "", -1,
                 edits);
     }

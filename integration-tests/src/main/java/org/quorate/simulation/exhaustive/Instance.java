@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
@@ -17,9 +18,10 @@ import org.quorate.state.NodeStatus.Kind;
  * @param ppm the drift of each clock, in microseconds per second
  * @param opening the initial state
  * @param quantum the length of one time step, in true time
+ * @param grace that of the resource; empty in an upgraded cluster that has not turned graces on
  */
 public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMap<NodeName, Long> ppm,
-        Duration quantum, Owned owned, Opening opening, Limits limits) {
+        Duration quantum, Owned owned, Opening opening, Limits limits, Optional<Duration> grace) {
 
     /** The role that must have at most one owner. */
     public enum Owned {
@@ -33,21 +35,35 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
 
     /** The initial state of the search. */
     public enum Opening {
+
         /** All nodes are members, hold leases and have applied the whole log. */
-        AT_REST,
+        AT_REST(""),
         /**
          * The first node's daemon was killed while the resource ran. Its incarnation was declared lost, and a
          * start elsewhere was adopted. It has rejoined and is about to probe. No other node has applied any
          * of this yet.
          */
-        GIVEN_AWAY,
+        GIVEN_AWAY(", the daemon there was killed"),
         /** The promoted role is moving: the first node has demoted, and the second is promoting. */
-        MOVING,
+        MOVING(" that is being moved"),
         /**
          * The first node's daemon has announced a restart and exited. Its resource keeps running. Time steps
          * are long enough for the restart window.
          */
-        RESTARTING
+        RESTARTING(", the daemon there restarts"),
+        /**
+         * The first node's daemon has stood still for two time steps. Its guardian has closed and paused the
+         * resource, and the daemon has not seen that.
+         */
+        CLOSED(", the guardian has paused the resource"),
+        /** After {@link #CLOSED}, the node was declared lost and has rejoined. The DC has not decided yet. */
+        PAUSED_AND_BACK(", a lost node is back with its paused resource");
+
+        private final String words;
+
+        Opening(String words) {
+            this.words = words;
+        }
     }
 
     /**
@@ -96,6 +112,23 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
         ppm = Collections.unmodifiableSortedMap(new TreeMap<>(ppm));
     }
 
+    private Instance(String name, SortedMap<NodeName, Kind> machines, SortedMap<NodeName, Long> ppm,
+            Duration quantum, Owned owned, Opening opening, Limits limits) {
+        this(name, machines, ppm, quantum, owned, opening, limits, Optional.empty());
+    }
+
+    /** Turns graces on. Two time steps together grow by as much as the takeover wait does. */
+    public Instance withGrace(Duration length) {
+        return new Instance(name + ", a grace of " + length.toMillis() + " ms", machines, ppm,
+                quantum.plus(Timings.withDrift(length).dividedBy(2)), owned, opening, limits,
+                Optional.of(length));
+    }
+
+    public static Instance paused(Opening opening, Limits limits) {
+        return new Instance("2 nodes and an arbiter" + opening.words, TWO_AND_ARBITER, STEADY, HALF,
+                Owned.STARTED, opening, limits).withGrace(Duration.ZERO);
+    }
+
     public static Instance threeVoters(Limits limits) {
         return new Instance("3 voters", THREE, STEADY, THIRD, Owned.STARTED, Opening.AT_REST, limits);
     }
@@ -140,12 +173,8 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     /** A clone runs on both nodes, and is promoted on one. */
     public static Instance promoted(Owned owned, Opening opening, Limits limits) {
         var what = owned == Owned.PROMOTED_DEVICE ? "a promoted device" : "a promotion";
-        return new Instance("2 nodes and an arbiter, " + what + switch (opening) {
-            case AT_REST -> "";
-            case GIVEN_AWAY -> ", the daemon there was killed";
-            case MOVING -> " that is being moved";
-            case RESTARTING -> ", the daemon there restarts";
-        }, TWO_AND_ARBITER, STEADY, opening == Opening.RESTARTING ? HALF_OF_A_RESTART : HALF, owned, opening,
+        return new Instance("2 nodes and an arbiter, " + what + opening.words, TWO_AND_ARBITER, STEADY,
+                opening == Opening.RESTARTING ? HALF_OF_A_RESTART : HALF, owned, opening,
                 limits);
     }
 
@@ -158,7 +187,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     }
 
     public Instance with(Limits other) {
-        return new Instance(name, machines, ppm, quantum, owned, opening, other);
+        return new Instance(name, machines, ppm, quantum, owned, opening, other, grace);
     }
 
     Kind kind(NodeName node) {

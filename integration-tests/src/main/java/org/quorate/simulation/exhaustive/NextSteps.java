@@ -18,6 +18,7 @@ import org.quorate.simulation.exhaustive.SearchState.Spent;
 import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Work;
 
@@ -93,7 +94,7 @@ final class NextSteps {
                                 && run.node().equals(node));
     }
 
-    private SearchState later(SearchState whole) {
+    SearchState later(SearchState whole) {
         return whole.later(whole.hosts().stream()
                 .map(p -> hosts.react(p, whole.time() + 1, new LocalEvent.TimePassed()).after())
                 .toList());
@@ -220,6 +221,7 @@ final class NextSteps {
         var spent = whole.spent();
         decided(newest).ifPresent(adopt -> agreed(whole, adopt, spent, found));
         seams.extraProposals(newest.state()).forEach(command -> agreed(whole, command, spent, found));
+        endsOfGraces(whole, found);
         if (spent.losses() < limits.losses()) {
             var more = spent.oneMore(Spent.Kind.LOSS);
             newest.state().nodes().forEach((node, status) -> {
@@ -236,6 +238,17 @@ final class NextSteps {
                 }
             });
         }
+    }
+
+    /** Like a loss, the end of a grace may be noted at any time. No timer of a node is trusted for it. */
+    private void endsOfGraces(SearchState whole, List<Next> found) {
+        var state = whole.newest().state();
+        state.nodes().forEach((node, status) -> {
+            if (Graces.protects(state, node)) {
+                agreed(whole, new Command.SilenceNoted(node, status.changedAt(),
+                        instance.grace().orElseThrow(), AT), whole.spent(), found);
+            }
+        });
     }
 
     static Command move(NodeName to, int number) {
