@@ -20,6 +20,7 @@
     <dependency><groupId>org.quorate</groupId><artifactId>crmsh</artifactId><scope>test</scope></dependency>
     <!-- Only for build order: the distribution must be assembled before these tests start it. -->
     <dependency><groupId>org.quorate</groupId><artifactId>packaging</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
+    <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><version>0.30.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>

@@ -1,0 +1,38 @@
+package org.quorate.api;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.channels.Channels;
+
+/** Whatever a caller of the API sends, it gets HTTP or nothing. */
+public final class HttpFuzzer {
+
+    private HttpFuzzer() {}
+
+    public static void fuzzerTestOneInput(byte[] input) {
+        var sent = new ByteArrayOutputStream();
+        try (var connection = new ServerConnection(Channels.newChannel(new ByteArrayInputStream(input)),
+                Channels.newChannel(sent), sent)) {
+            connection.serve(new Welcome());
+        }
+        if (sent.size() > 0) {
+            assertThat(sent.toString(ISO_8859_1)).startsWith("HTTP/1.1 ");
+        }
+    }
+
+    private static final class Welcome implements ServerConnection.Handler {
+
+        @Override
+        public Response answer(HttpRequest request) {
+            return Response.of(Reply.ok(Reply.fields()));
+        }
+
+        @Override
+        public boolean takesBodyWith(String token) {
+            return !token.isEmpty();
+        }
+    }
+}
