@@ -131,10 +131,10 @@ final class SecureTransport {
             duplicateNames.objected(frame.from(), text, now);
             kinships.stalePeers().objected(frame.from(), frame.life(), text);
         }
-        return admit(link, peer, frame, now);
+        return admit(peer, frame, now);
     }
 
-    private Optional<Verified> admit(int link, Peers.Peer peer, Frame frame, long now) {
+    private Optional<Verified> admit(Peers.Peer peer, Frame frame, long now) {
         switch (peer.session().admit(frame, now)) {
             case ReplayGuard.Accepted() -> {
                 duplicateNames.accepted();
@@ -153,7 +153,7 @@ final class SecureTransport {
             case ReplayGuard.Replayed() -> notices.tell("replay " + frame.from(),
                     "heartbeats of node " + frame.from() + " were replayed: refused", now);
             case ReplayGuard.ToChallenge(var stranger, var nonce) ->
-                send(peer, stranger, new Frame.Challenge(nonce), link);
+                send(peer, stranger, new Frame.Challenge(nonce), EVERY_LINK);
             case ReplayGuard.Stranger _ -> notices.tell("stranger " + frame.from(),
                     "heartbeats under the name of node " + frame.from()
                             + " come from a process that does not answer there: a firewall or a link "

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -103,6 +105,11 @@ class HeartbeatsTest {
         var peers = new TreeMap<NodeName, List<HostPort>>();
         peers.put(N1, List.of(address));
         peers.put(N2, List.of(FakeHeartbeatPeer.address(peer.channel)));
+        return startAmong(peers, atSetUp, leadership);
+    }
+
+    private Heartbeats startAmong(SortedMap<NodeName, List<HostPort>> peers, Timings atSetUp,
+            Supplier<Leadership> leadership) throws IOException, LogStartFailed {
         var known = new Standings(-1, new TreeMap<>(), 0, new TreeSet<>(peers.keySet()));
         return Heartbeats.start(new HeartbeatSettings(N1, CLUSTER, peers, HeartbeatKeys.shared(KEY), atSetUp),
                 known,
@@ -314,5 +321,23 @@ class HeartbeatsTest {
 
         await().atMost(LIMIT)
                 .until(() -> events.stream().anyMatch(MembershipEvent.LogFailed.class::isInstance));
+    }
+
+    /** The link on which a new peer is heard first may work only in that direction. */
+    @Test
+    void challengesAPeerOnEveryLink() throws IOException, LogStartFailed {
+        running.ifPresent(Heartbeats::close);
+        var second = new FakeHeartbeatPeer();
+        try (var channel = second.channel) {
+            var peers = new TreeMap<>(Map.of(N1, List.of(peer.target, second.target), N2,
+                    List.of(FakeHeartbeatPeer.address(peer.channel), FakeHeartbeatPeer.address(channel))));
+            running = Optional.of(startAmong(peers, Timings.DEFAULT, Leadership.NoLeader::new));
+
+            await().atMost(LIMIT).until(() -> {
+                peer.send(peer.renew());
+                second.readAll();
+                return second.received.stream().anyMatch(frame -> frame.content() instanceof Frame.Challenge);
+            });
+        }
     }
 }
