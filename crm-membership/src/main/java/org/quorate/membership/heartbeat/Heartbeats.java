@@ -32,6 +32,7 @@ import org.quorate.membership.priority.RealTime;
 import org.quorate.membership.setup.Advice;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The heartbeat thread. It waits for datagrams and timers, steps the core and performs its effects. It
@@ -367,7 +368,9 @@ public final class Heartbeats implements AutoCloseable {
             case HeartbeatEffect.StandForElection(var leader, var term) ->
                 Thread.ofVirtual().start(() -> log.stand(leader, term));
             case HeartbeatEffect.Resign(var why) -> {
-                LOG.warn("this node resigns as leader: {}", why);
+                // Without a majority no log advances. The lease's end tells of that, unless it was planned.
+                LOG.atLevel(state.leaseUntil() > clock.nanos() ? Level.WARN : Level.INFO)
+                        .log("this node resigns as leader: {}", why);
                 Thread.ofVirtual().start(() -> log.resign(why));
             }
             case HeartbeatEffect.HandOver(var to, var why) -> {
