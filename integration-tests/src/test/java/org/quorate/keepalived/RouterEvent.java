@@ -27,7 +27,10 @@ enum RouterEvent {
             case THE_CHECK_FAILS_ON_N1 -> routers.run("n1", "touch /run/ill");
             case IT_PASSES_ON_N1 -> routers.run("n1", "rm /run/ill");
             case THE_CHECK_FAILS_ON_N2 -> routers.run("n2", "touch /run/ill");
-            case IT_PASSES_ON_N2 -> routers.run("n2", "rm /run/ill");
+            case IT_PASSES_ON_N2 -> {
+                routers.awaitFault("n2", "own-commands");
+                routers.run("n2", "rm /run/ill");
+            }
             case N1_LOSES_TWO_LINKS ->
                 routers.run("n1", "ip link set far-lan1 down && ip link set far-lan2 down");
             case AN_INTERFACE_OF_N1_IS_DELETED -> routers.run("n1", "ip link delete lan1");

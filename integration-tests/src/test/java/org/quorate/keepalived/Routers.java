@@ -105,6 +105,18 @@ final class Routers implements AutoCloseable {
         run(name, BundledScript.of(Routers.class, "prepare.sh"));
     }
 
+    /**
+     * An instance without notify_fault calls nothing at a fault. Under Quorate it looks once a second, so it
+     * would miss a fault that ends as soon as the other instances have told it.
+     */
+    void awaitFault(String name, String instance) {
+        if (cluster.isPresent()) {
+            await(instance + " knows of the fault").pollInSameThread().atMost(LIMIT)
+                    .until(() -> node(name).exec("find", "/run", "-name", "*" + instance + "*.told", "-exec",
+                            "cat", "{}", "+").text().contains("FAULT"));
+        }
+    }
+
     void stop(String name) throws IOException {
         var daemon = Objects.requireNonNull(daemons.get(name));
         daemon.signal("TERM");
