@@ -132,6 +132,9 @@ public final class StatusMaking {
         var notes = new ArrayList<String>();
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(control.notes());
+        if (snapshot.view().quorum().isQuorate()) {
+            notes.remove(Assessment.RESTARTED);
+        }
         notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
         logTrouble().ifPresent(notes::add);

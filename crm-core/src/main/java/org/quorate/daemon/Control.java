@@ -197,7 +197,7 @@ final class Control implements ClusterControl {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
-        if (System.nanoTime() - rejoinsUntilNanos < 0 && !view().quorum().isQuorate()) {
+        if (System.nanoTime() - rejoinsUntilNanos < 0) {
             notes.add(Assessment.RESTARTED);
         }
         int links = places.atSetUp().getFirst().heartbeats().size();

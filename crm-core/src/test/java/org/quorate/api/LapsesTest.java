@@ -246,4 +246,11 @@ class LapsesTest {
         after(1);
         assertThat(alerts).singleElement().asString().startsWith("1 link 1 from n1 to n2");
     }
+
+    @Test
+    void theQuorumThatTheStatusShowsEndsTheNoteOfARestart() {
+        control.note(Assessment.RESTARTED);
+
+        assertThat(Assessment.of(status()).level()).isEqualTo(Level.OK);
+    }
 }
