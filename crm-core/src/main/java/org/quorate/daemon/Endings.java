@@ -70,7 +70,7 @@ final class Endings {
     void escaped(String resource) {
         var id = new ResourceId(resource);
         if (!reported.contains(id) && isUnguarded(id) && reported.add(id)) {
-            inbox.accept(new NodeEvent.Examined(0, Set.of(id)));
+            inbox.accept(new NodeEvent.Escaped(id));
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Guard;
 
 /**
@@ -142,11 +143,12 @@ final class OrderFiles implements AutoCloseable {
 
     /** The guardian reads the first four words and two of the offsets, and the next daemon the others. */
     private static String text(ResourceId resource, Hold hold) {
-        long afterBase = hold.follows() == Hold.Follows.LEASE ? hold.guardianOffset() : Hold.NEVER;
+        long afterBase = hold.followsLease() ? hold.guardianOffset() : Hold.NEVER;
         var offsets = hold.offsets();
         return resource + (hold.isToBePaused() ? " pause " : " kill ")
                 + time(hold.guardianAt(GuardOrders.NO_BASE)) + " " + time(afterBase) + " " + hold.guard()
-                + " " + hold.holding() + " " + hold.stage() + " " + hold.cap() + " " + hold.follows() + " "
+                + " " + hold.holding() + " " + hold.stage() + " " + hold.cap()
+                + (hold.followsLease() ? " LEASE " : " NOTHING ")
                 + offsets.release() + " " + offsets.kill() + " " + offsets.guardian() + " " + offsets.reset();
     }
 
@@ -154,14 +156,22 @@ final class OrderFiles implements AutoCloseable {
         var holds = new TreeMap<ResourceId, Hold>();
         for (var line : lines) {
             var words = line.split(" ", WORDS_OF_A_HOLD);
+            var terms = new HoldTerms(Guard.valueOf(words[4]), Hold.Holding.valueOf(words[5]),
+                    new Hold.Offsets(Long.parseLong(words[9]), Long.parseLong(words[10]),
+                            Long.parseLong(words[11]), Long.parseLong(words[12])));
             holds.put(new ResourceId(words[0]),
-                    new Hold(Guard.valueOf(words[4]), Hold.Holding.valueOf(words[5]),
-                            Hold.Stage.valueOf(words[6]), Long.parseLong(words[7]),
-                            Hold.Follows.valueOf(words[8]),
-                            new Hold.Offsets(Long.parseLong(words[9]), Long.parseLong(words[10]),
-                                    Long.parseLong(words[11]), Long.parseLong(words[12]))));
+                    new Hold(terms, Hold.Stage.valueOf(words[6]),
+                            tenure(Long.parseLong(words[7]), words[8])));
         }
         return holds;
+    }
+
+    private static Hold.Tenure tenure(long cap, String follows) {
+        return switch (follows) {
+            case "LEASE" -> cap == Hold.NEVER ? Hold.Tenure.CURRENT : new Hold.Tenure.Reported(cap);
+            case "NOTHING" -> new Hold.Tenure.HeldOver(cap);
+            default -> throw new IllegalArgumentException("a hold follows LEASE or NOTHING, not " + follows);
+        };
     }
 
     private static String time(long nanos) {

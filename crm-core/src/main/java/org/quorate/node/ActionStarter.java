@@ -38,7 +38,7 @@ final class ActionStarter {
         // Nothing is brought up until what was paused runs again, because it may depend on that.
         // Nor while the guardian has too little time for what runs already.
         boolean isHeldBack = !ready.isEmpty()
-                && (PauseSteps.areUnderWay(step) || TermsConfirmation.awaitsAllowance(step));
+                && (step.holds().isPausing() || TermsConfirmation.awaitsAllowance(step));
         int begun = 0;
         for (var action : urgentFirst(ready)) {
             if (hasRoom(step, action) && !step.state.actions().hasSeen(action.id())

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldMachine;
 import org.quorate.state.ActionId;
 import org.quorate.state.Frozen;
 import org.quorate.state.Work;
@@ -16,16 +17,15 @@ import org.quorate.state.Work;
  * @param base the anchor of the holds that follow the lease; {@link GuardOrders#NO_BASE} outside the cluster
  * @param parameters the parameters with which earlier incarnations started what is held over
  * @param runningOn the actions of earlier incarnations that may still run
- * @param examined the log index of the state whose terms were last examined; negative until the answer
+ * @param examined the last examination of the terms
  */
 public record Custody(long base, SortedMap<ResourceId, Hold> all,
         SortedMap<ResourceId, SortedMap<String, String>> parameters,
         SortedMap<ActionId, Work.Run> runningOn,
-        long examined) {
+        Examination examined) {
 
     static final Custody NONE = new Custody(GuardOrders.NO_BASE, new TreeMap<>(), new TreeMap<>(),
-            new TreeMap<>(),
-            0);
+            new TreeMap<>(), new Examination.None());
 
     public Custody {
         all = Frozen.of(all);
@@ -42,7 +42,7 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
      */
     GuardOrders orders() {
         boolean isNeeded = all.values().stream()
-                .anyMatch(hold -> hold.follows() == Hold.Follows.LEASE && hold.guard().hasDeadline());
+                .anyMatch(hold -> hold.followsLease() && hold.guard().hasDeadline());
         return new GuardOrders(isNeeded ? base : GuardOrders.NO_BASE, all);
     }
 
@@ -50,6 +50,12 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
     boolean isReleasing() {
         return runningOn.values().stream().anyMatch(Work.Run::bringsDown) || all.values().stream()
                 .anyMatch(hold -> hold.stage() == Hold.Stage.RELEASING || hold.stage() == Hold.Stage.KILLED);
+    }
+
+    /** Whether this incarnation has paused a resource that does not run again yet. */
+    boolean isPausing() {
+        return all.values().stream().anyMatch(hold -> !hold.isHeldOver()
+                && hold.stage() != Hold.Stage.RUNNING && !hold.stage().isEnding());
     }
 
     Custody ended(ActionId action) {
@@ -80,9 +86,13 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return with(changed);
     }
 
-    Custody without(ResourceId id) {
+    Custody after(SortedMap<ResourceId, HoldMachine.Next> changes) {
+        if (changes.isEmpty()) {
+            return this;
+        }
         var changed = new TreeMap<>(all);
-        changed.remove(id);
+        changes.forEach((id, next) -> next.hold().ifPresentOrElse(hold -> changed.put(id, hold),
+                () -> changed.remove(id)));
         return with(changed);
     }
 
@@ -90,7 +100,7 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return new Custody(changed, all, parameters, runningOn, examined);
     }
 
-    Custody examining(long index) {
-        return new Custody(base, all, parameters, runningOn, index);
+    Custody examining(Examination changed) {
+        return new Custody(base, all, parameters, runningOn, changed);
     }
 }

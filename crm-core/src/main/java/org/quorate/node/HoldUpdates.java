@@ -1,5 +1,7 @@
 package org.quorate.node;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -7,17 +9,20 @@ import java.util.TreeSet;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.GuardOrders;
+import org.quorate.node.isolation.HeldResources;
 import org.quorate.node.isolation.Hold;
-import org.quorate.node.isolation.Hold.Follows;
 import org.quorate.node.isolation.Hold.Stage;
+import org.quorate.node.isolation.HoldMachine;
+import org.quorate.node.isolation.HoldMachine.Effect;
+import org.quorate.node.isolation.HoldMachine.Event;
+import org.quorate.node.isolation.HoldMachine.Input;
+import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.node.isolation.HoldRule;
 import org.quorate.node.isolation.Inheritance;
-import org.quorate.state.ActionId;
-import org.quorate.state.Guard;
-import org.quorate.state.Work.Run;
+import org.quorate.node.isolation.LogVerdict;
 import org.quorate.state.Work.Task;
 
-/** Keeps the holds in line with the state, the lease and the node's own actions. */
+/** Gives {@link HoldMachine} its inputs: from the log, the lease, the clock and the executor. */
 final class HoldUpdates {
 
     private HoldUpdates() {}
@@ -32,7 +37,7 @@ final class HoldUpdates {
             if (step.state.self().inheritance() instanceof Inheritance.Unlisted(var deadline)) {
                 inherit(step, new GuardOrders(GuardOrders.NO_BASE, rule.unlisted(deadline)), Set.of());
             }
-            step.hold(step.holds().with(rule.after(step.holds().all())));
+            followLog(step, rule);
         }
         var lease = step.state.lease();
         if (lease.mine().equals(step.mine()) && lease.untilBootNanos() != Long.MIN_VALUE) {
@@ -42,28 +47,107 @@ final class HoldUpdates {
         }
     }
 
+    private static void followLog(NodeStep step, HoldRule rule) {
+        var held = step.state.holdings();
+        var here = held.here();
+        var now = moment(step, step.holds().base());
+        var holds = new TreeMap<ResourceId, Hold>();
+        step.holds().all().forEach((id, hold) -> {
+            var input = hold.isHeldOver()
+                    ? ofHeldOver(held, id, hold, rule)
+                    : Optional.<Input>of(
+                            here.contains(id) ? new HoldMachine.Granted(rule.terms(id)) : Event.ENDED);
+            input.map(said -> HoldMachine.next(hold, said, now).hold()).orElse(Optional.of(hold))
+                    .ifPresent(next -> holds.put(id, next));
+        });
+        here.forEach(id -> holds.computeIfAbsent(id, _ -> Hold.taken(rule.terms(id))));
+        step.hold(step.holds().with(holds));
+    }
+
+    private static Optional<Input> ofHeldOver(HeldResources held, ResourceId id, Hold hold, HoldRule rule) {
+        return switch (LogVerdict.of(held, id, hold)) {
+            case GIVEN_BACK -> Optional.of(new HoldMachine.Granted(rule.terms(id)));
+            case ENDED -> Optional.of(Event.ENDED);
+            case UNDECIDED -> held.started().contains(id) ? Optional.of(Event.FOUND) : Optional.empty();
+        };
+    }
+
     /** A resource in the middle of an action is stopped, because nobody knows what a thaw would wake. */
     private static Set<ResourceId> unpausable(NodeStep step) {
         if (step.state.self().pausing() == LocalState.Pausing.IMPOSSIBLE) {
             return step.state.holdings().here();
         }
         var busy = new TreeSet<ResourceId>();
-        begun(step).values().stream().filter(run -> run.task() != Task.MONITOR)
+        step.begun().values().stream().filter(run -> run.task() != Task.MONITOR)
                 .forEach(run -> busy.add(run.resource()));
         return busy;
     }
 
-    /** The operations of this incarnation that have begun and not ended. */
-    static SortedMap<ActionId, Run> begun(NodeStep step) {
-        var runs = new TreeMap<ActionId, Run>();
-        for (var id : step.state.actions().begun()) {
-            step.cluster().progress().transition().action(id).ifPresent(action -> {
-                if (action.work() instanceof Run run) {
-                    runs.put(id, run);
-                }
-            });
+    /** Pauses or releases the holds that are due, and releases those that were given to another node. */
+    static void meetDeadlines(NodeStep step) {
+        if (hasExited(step)) {
+            return;
         }
-        return runs;
+        var known = step.cluster().nodes().get(step.self());
+        boolean isCaughtUp = known != null && known.life().equals(step.state.self().life());
+        var held = step.state.holdings();
+        var now = moment(step, step.holds().base());
+        var changes = new TreeMap<ResourceId, Next>();
+        step.holds().all().forEach((id, hold) -> {
+            var givenAway = isCaughtUp ? LogVerdict.givenAway(held, id, hold) : Optional.<Event>empty();
+            givenAway.flatMap(event -> withEffect(hold, event, now))
+                    .or(() -> withEffect(hold, Event.TIME_PASSED, now)
+                            .filter(_ -> !awaitsAgent(step, id, hold)))
+                    .ifPresent(next -> changes.put(id, next));
+        });
+        HoldEffects.perform(step, changes);
+    }
+
+    private static Optional<Next> withEffect(Hold hold, Event event, HoldMachine.Moment now) {
+        return Optional.of(HoldMachine.next(hold, event, now))
+                .filter(next -> !next.effect().equals(Effect.NOTHING));
+    }
+
+    /** A new daemon may not know the agent yet. It would have to kill what is owed an orderly stop. */
+    private static boolean awaitsAgent(NodeStep step, ResourceId id, Hold hold) {
+        return !hold.guard().hasDeadline() && hold.stage() != Stage.PAUSED
+                && step.cluster().definition(id).isEmpty();
+    }
+
+    /**
+     * Resumes what this incarnation holds, as soon as it has a lease. That is a claim: the guardian gets its
+     * orders first.
+     */
+    static void resume(NodeStep step) {
+        if (!step.holdsLease()) {
+            return;
+        }
+        var changes = changes(step, step.holds().all(), Event.LEASE_HELD);
+        var uncallable = new TreeSet<>(changes.keySet());
+        uncallable.removeIf(id -> Calls.outsideTransition(step.state, id, Task.START).isPresent());
+        if (uncallable.isEmpty()) {
+            HoldEffects.perform(step, changes);
+        } else {
+            IsolationPhase.release(step, uncallable, "their agents cannot be called to resume them");
+        }
+    }
+
+    /** Passes on what the executor or the guardian has done with a resource. */
+    static void tell(NodeStep step, ResourceId id, Event event) {
+        step.holds().of(id).filter(_ -> !hasExited(step)).ifPresent(hold -> {
+            var changes = changes(step, Map.of(id, hold), event);
+            if (!changes.isEmpty()) {
+                step.noteChange();
+                HoldEffects.perform(step, changes);
+            }
+        });
+    }
+
+    static void isolated(NodeStep step, NodeEvent.Isolated isolated) {
+        if (step.holds().of(isolated.resource()).filter(hold -> hold.stage().isEnding()).isPresent()) {
+            step.say("isolated resource=" + isolated.resource() + " how=\"" + isolated.how() + "\"");
+        }
+        tell(step, isolated.resource(), Event.RELEASED);
     }
 
     /** Takes over the holds of the previous daemon, in this daemon's first step. */
@@ -74,48 +158,50 @@ final class HoldUpdates {
         }
     }
 
-    /** The guardian has enforced the deadlines that have passed. What it has killed is left to the probes. */
     private static void inherit(NodeStep step, GuardOrders orders, Set<ResourceId> paused) {
-        long now = step.now.bootNanos();
-        var holds = new TreeMap<ResourceId, Hold>();
-        orders.holds().forEach((id, written) -> {
-            long anchor = written.anchor(orders.base());
-            var hold = written.anchored(anchor == Hold.NEVER ? now : anchor, Follows.NOTHING);
-            boolean isEnforced = hold.guardianAt(orders.base()) <= now;
-            if (paused.contains(id) && !hold.stage().isEnding()) {
-                boolean isCertain = isEnforced || hold.stage() == Stage.PAUSED;
-                holds.put(id, hold.in(isCertain ? Stage.PAUSED : Stage.PAUSING));
-                if (!isCertain) {
-                    step.add(new NodeEffect.Pause(id));
-                }
-            } else if (!isEnforced && (hold.stage() == Stage.RELEASING || hold.stage() == Stage.RUNNING
-                    || hold.stage() == Stage.PAUSING || hold.stage() == Stage.RESUMING)) {
-                holds.put(id, hold.in(Stage.RUNNING));
-            } else if (hold.guard() == Guard.WATCHDOG) {
-                holds.put(id, hold.in(Stage.RELEASED));
-            }
-        });
+        var now = moment(step, orders.base());
+        var changes = new TreeMap<ResourceId, Next>();
+        orders.holds().forEach((id, written) -> changes.put(id, HoldMachine.next(written,
+                paused.contains(id) ? Event.INHERITED_WITH_A_PAUSE : Event.INHERITED, now)));
         step.state = step.state.withoutInheritance();
-        step.hold(step.holds().with(holds));
+        HoldEffects.perform(step, changes);
     }
 
-    /** Freezes the deadlines at the end of an incarnation. No later lease moves them. */
+    /** Freezes the deadlines at the end of an incarnation, and keeps what the next one needs to know. */
     static void holdOver(NodeStep step) {
         refresh(step);
         var before = step.holds();
-        long base = Math.min(before.base(), step.times().base(step.now.bootNanos()));
-        var holds = new TreeMap<>(before.all());
-        holds.replaceAll((_, hold) -> hold.anchored(
-                hold.guard().hasDeadline() ? hold.anchor(base) : Math.max(hold.anchor(base), base),
-                Follows.NOTHING));
+        var holds = before.after(changes(step, before.all(), Event.INCARNATION_ENDED)).all();
         var parameters = new TreeMap<>(before.parameters());
         parameters.putAll(step.state.actions().started());
         var runningOn = new TreeMap<>(before.runningOn());
-        begun(step).forEach((id, run) -> {
+        step.begun().forEach((id, run) -> {
             if (!run.isRecurring()) {
                 runningOn.put(id, run);
             }
         });
-        step.hold(new Custody(GuardOrders.NO_BASE, holds, parameters, runningOn, 0));
+        step.hold(new Custody(GuardOrders.NO_BASE, holds, parameters, runningOn, new Examination.None()));
+    }
+
+    /** What the event does to each of the holds, leaving out those that ignore it. */
+    static SortedMap<ResourceId, Next> changes(NodeStep step, Map<ResourceId, Hold> holds, Event event) {
+        var now = moment(step, step.holds().base());
+        var changes = new TreeMap<ResourceId, Next>();
+        holds.forEach((id, hold) -> {
+            var next = HoldMachine.next(hold, event, now);
+            if (!next.effect().equals(Effect.NOTHING) || !next.hold().equals(Optional.of(hold))) {
+                changes.put(id, next);
+            }
+        });
+        return changes;
+    }
+
+    private static HoldMachine.Moment moment(NodeStep step, long base) {
+        return new HoldMachine.Moment(step.now.bootNanos(), base, step.times(), step.holdsLease(),
+                step.state.phase() instanceof Phase.Isolating);
+    }
+
+    private static boolean hasExited(NodeStep step) {
+        return step.state.phase() instanceof Phase.Gone || step.state.phase() instanceof Phase.Away;
     }
 }

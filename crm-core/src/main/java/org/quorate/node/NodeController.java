@@ -6,6 +6,7 @@ import java.util.List;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
+import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Owners;
 
@@ -46,9 +47,9 @@ public final class NodeController {
         Joining.advance(step);
 
         HoldUpdates.refresh(step);
-        IsolationPhase.advance(step);
+        HoldUpdates.meetDeadlines(step);
         Unreported.stopDeleted(step, before);
-        PauseSteps.resume(step);
+        HoldUpdates.resume(step);
         Leaving.advance(step);
         Restarting.advance(step);
         StopgapSteps.advance(step);
@@ -75,7 +76,7 @@ public final class NodeController {
                     .filter(NodeEvent.LeaseHeld.class::isInstance).forEach(renewal -> react(step, renewal));
             HoldUpdates.refresh(step);
         }
-        IsolationPhase.advance(step);
+        HoldUpdates.meetDeadlines(step);
     }
 
     private static void react(NodeStep step, NodeEvent event) {
@@ -117,14 +118,17 @@ public final class NodeController {
             }
             case NodeEvent.Answered answered -> LogSubmissions.answered(step, answered);
             case NodeEvent.NotAnswered unanswered -> LogSubmissions.notAnswered(step, unanswered);
-            case NodeEvent.Isolated isolated -> IsolationPhase.isolated(step, isolated);
+            case NodeEvent.Isolated isolated -> HoldUpdates.isolated(step, isolated);
             case NodeEvent.LeaveAsked _ -> asked(step, Intent.LEAVE);
             case NodeEvent.RestartAsked _ -> asked(step, Intent.RESTART);
-            case NodeEvent.Killed(var resource) -> IsolationPhase.killed(step, resource);
-            case NodeEvent.Closed(var resource) -> IsolationPhase.closed(step, resource);
+            case NodeEvent.Killed(var resource) -> HoldUpdates.tell(step, resource, Event.KILLED);
+            case NodeEvent.Closed(var resource) -> HoldUpdates.tell(step, resource, Event.CLOSED);
             case NodeEvent.AllowanceNeeded(var length) -> TermsConfirmation.askForAllowance(step, length);
-            case NodeEvent.Paused paused -> PauseSteps.paused(step, paused);
-            case NodeEvent.Resumed resumed -> PauseSteps.resumed(step, resumed);
+            case NodeEvent.Paused(var resource, var isCertain) ->
+                HoldUpdates.tell(step, resource, isCertain ? Event.PAUSED : Event.NOT_PAUSED);
+            case NodeEvent.Resumed(var resource, var runs) ->
+                HoldUpdates.tell(step, resource, runs ? Event.RESUMED : Event.NOT_RESUMED);
+            case NodeEvent.Escaped(var resource) -> TermsConfirmation.escaped(step, resource);
             case NodeEvent.Examined examined -> TermsConfirmation.examined(step, examined);
             case NodeEvent.Woken _ -> {
             }

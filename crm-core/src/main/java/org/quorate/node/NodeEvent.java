@@ -84,9 +84,11 @@ public sealed interface NodeEvent {
     /** A paused resource runs again, or could not be resumed. */
     record Resumed(ResourceId resource, boolean runs) implements NodeEvent {}
 
+    /** A monitor has found a resource running that the guardian would not find. */
+    record Escaped(ResourceId resource) implements NodeEvent {}
+
     /**
-     * The answer to {@link NodeEffect.Examine}. With {@code basedOn} 0 it comes unasked, when a monitor finds
-     * a resource running that the guardian would not find.
+     * The answer to {@link NodeEffect.Examine}.
      *
      * @param unguarded the resources that neither killing nor the watchdog would end
      */

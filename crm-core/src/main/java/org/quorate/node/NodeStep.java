@@ -2,12 +2,16 @@ package org.quorate.node;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.node.isolation.IsolationTimes;
+import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Work;
 
 /** Collects the state and the effects while one step is computed. */
 final class NodeStep {
@@ -50,6 +54,19 @@ final class NodeStep {
 
     void hold(Custody changed) {
         state = state.withHolds(changed);
+    }
+
+    /** The operations of this incarnation that have begun and not ended. */
+    SortedMap<ActionId, Work.Run> begun() {
+        var runs = new TreeMap<ActionId, Work.Run>();
+        for (var id : state.actions().begun()) {
+            cluster().progress().transition().action(id).ifPresent(action -> {
+                if (action.work() instanceof Work.Run run) {
+                    runs.put(id, run);
+                }
+            });
+        }
+        return runs;
     }
 
     /** The times of the newest configuration. */

@@ -11,8 +11,8 @@ import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.Stopgap.Deciding;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Command;
-import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Stopgaps;
 
@@ -29,9 +29,7 @@ final class StopgapSteps {
     private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
     private static final Duration SHORTEST_SLEEP = Duration.ofMillis(100);
     /** The hold of what the stopgap has started. It ends with a probe, or with the node's shutdown. */
-    private static final Hold UNTIL_PROBED = new Hold(Guard.KEEP, Hold.Holding.INSTANCE, Hold.Stage.RUNNING,
-            0,
-            Hold.Follows.NOTHING, Hold.Offsets.NONE);
+    private static final Hold UNTIL_PROBED = Hold.leftOver(HoldTerms.SHARED, 0);
 
     private StopgapSteps() {}
 

@@ -22,12 +22,16 @@ import org.quorate.state.Work;
  */
 final class TermsConfirmation {
 
+    /** An entry that is based on this log index confirms nothing. */
+    private static final long BEFORE_ANY_TERMS = 0;
+
     private TermsConfirmation() {}
 
     static void advance(NodeStep step) {
         long index = step.cluster().position().index();
-        long examined = step.holds().examined();
-        if (!step.cluster().hasGraces() || !step.holdsLease() || examined < 0 || examined >= index
+        var examined = step.holds().examined();
+        if (!step.cluster().hasGraces() || !step.holdsLease() || examined instanceof Examination.Asked
+                || examined.covers(index)
                 || step.state.outbox().open().values().stream()
                         .anyMatch(submit -> submit.command() instanceof Command.TermsTaken)) {
             return;
@@ -42,12 +46,12 @@ final class TermsConfirmation {
                 .filter(held -> isPromotionUnproved(step, held.getKey(), held.getValue()))
                 .map(Map.Entry::getKey).toList();
         if (open.isEmpty() && promoting.isEmpty()) {
-            step.hold(step.holds().examining(index));
+            step.hold(step.holds().examining(new Examination.Done(index)));
             return;
         }
         open.removeIf(id -> !needsProof(step, id));
         open.addAll(promoting);
-        step.hold(step.holds().examining(-index));
+        step.hold(step.holds().examining(new Examination.Asked(index)));
         step.add(new NodeEffect.Examine(index, open));
     }
 
@@ -87,8 +91,9 @@ final class TermsConfirmation {
                 && mayHaveProcess(step, id)
                 && step.cluster().resource(id).owners().stream()
                         .filter(owner -> owner.is(step.self(), step.mine()))
-                        .anyMatch(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
-                                .orElse(owner.grantedAt()) > step.holds().examined());
+                        .map(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
+                                .orElse(owner.grantedAt()))
+                        .anyMatch(claimedAt -> !step.holds().examined().covers(claimedAt));
     }
 
     /**
@@ -97,7 +102,7 @@ final class TermsConfirmation {
      */
     private static boolean needsProof(NodeStep step, ResourceId id) {
         boolean isAtRest = step.cluster().resource(id).on(step.self()).activity() instanceof Activity.Active
-                && HoldUpdates.begun(step).values().stream()
+                && step.begun().values().stream()
                         .noneMatch(run -> run.resource().equals(id) && !run.isRecurring());
         var status = step.cluster().resource(id);
         boolean isUncovered = mayHaveProcess(step, id) && !isAtRest && status.owners().stream()
@@ -127,14 +132,16 @@ final class TermsConfirmation {
                         && asked.length().compareTo(Allowances.of(step.cluster(), step.self())) > 0);
     }
 
-    static void examined(NodeStep step, NodeEvent.Examined examined) {
-        if (!step.cluster().hasGraces() || !(step.state.phase() instanceof LocalState.Phase.In)) {
-            return;
+    static void escaped(NodeStep step, ResourceId id) {
+        if (step.cluster().hasGraces() && step.state.phase() instanceof LocalState.Phase.In) {
+            submit(step, BEFORE_ANY_TERMS, Set.of(id));
         }
-        if (examined.basedOn() == 0) {
-            submit(step, 0, examined.unguarded());
-        } else if (step.holds().examined() == -examined.basedOn()) {
-            step.hold(step.holds().examining(examined.basedOn()));
+    }
+
+    static void examined(NodeStep step, NodeEvent.Examined examined) {
+        if (step.state.phase() instanceof LocalState.Phase.In
+                && step.holds().examined().equals(new Examination.Asked(examined.basedOn()))) {
+            step.hold(step.holds().examining(new Examination.Done(examined.basedOn())));
             if (!examined.unguarded().isEmpty()
                     || !TermsChanges.unconfirmed(step.cluster(), step.self()).isEmpty()) {
                 submit(step, examined.basedOn(),

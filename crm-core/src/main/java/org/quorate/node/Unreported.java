@@ -33,7 +33,7 @@ final class Unreported {
             return;
         }
         step.say("isolating resources=" + deleted.keySet() + " why=\"they are deleted\"");
-        IsolationPhase.stop(step, deleted, IsolationPlan.Extent.EVERYTHING,
+        HoldEffects.stop(step, deleted.keySet(), IsolationPlan.Extent.EVERYTHING,
                 before.stopgap().map(Stopgap::local).orElse(before));
     }
 

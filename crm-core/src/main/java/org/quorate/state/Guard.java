@@ -1,9 +1,6 @@
 package org.quorate.state;
 
-/**
- * What becomes of a resource on a node that has no lease (docs/design/terms.md). A later constant leaves it
- * alone for longer, or ends it more gently.
- */
+/** What becomes of a resource on a node that has no lease (docs/design/terms.md). */
 public enum Guard {
 
     /** After the grace it is paused: its addresses are removed and its processes frozen. */
@@ -21,6 +18,32 @@ public enum Guard {
 
     /** Whether the node ends the resource by a deadline, so that a takeover can wait for that. */
     public boolean hasDeadline() {
-        return compareTo(WATCHDOG) <= 0;
+        return isEndedByKilling() || this == WATCHDOG;
+    }
+
+    /** Whether the guardian alone can end the resource. */
+    boolean isEndedByKilling() {
+        return this == PAUSE || this == STOP;
+    }
+
+    /** Whether a node that stays without a lease takes the resource down sooner or later. */
+    public boolean stopsWithoutLease() {
+        return hasDeadline() || this == FENCING;
+    }
+
+    /** The one of the two that leaves a resource alone for longer, or ends it more gently. */
+    Guard orGentler(Guard other) {
+        return gentleness() > other.gentleness() ? this : other;
+    }
+
+    private int gentleness() {
+        return switch (this) {
+            case PAUSE -> 0;
+            case STOP -> 1;
+            case WATCHDOG -> 2;
+            case FENCING -> 3;
+            case KEEP -> 4;
+            case UNMANAGED -> 5;
+        };
     }
 }

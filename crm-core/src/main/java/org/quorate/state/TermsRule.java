@@ -54,13 +54,13 @@ final class TermsRule {
     private record Need(Guard guard, Optional<Duration> grace, Duration stopping) {
 
         Need and(Need other) {
-            return new Need(guard.compareTo(other.guard) > 0 ? guard : other.guard,
+            return new Need(guard.orGentler(other.guard),
                     Optional.of(longer(graceOrDefault(), other.graceOrDefault())),
                     stopping.plus(other.stopping));
         }
 
         Duration graceOrDefault() {
-            return grace.orElse(guard.compareTo(Guard.STOP) <= 0 ? Duration.ZERO : Graces.DEFAULT);
+            return grace.orElse(guard.isEndedByKilling() ? Duration.ZERO : Graces.DEFAULT);
         }
     }
 

@@ -32,6 +32,7 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
 
@@ -74,8 +75,8 @@ class EndingsTest {
     }
 
     private void hold(Guard guard) {
-        orders = new GuardOrders(1, new TreeMap<>(Map.of(WEB, new Hold(guard, Hold.Holding.START,
-                Hold.Stage.RUNNING, Hold.NEVER, Hold.Follows.LEASE, Hold.Offsets.NONE))));
+        orders = new GuardOrders(1, new TreeMap<>(Map.of(WEB,
+                Hold.taken(new HoldTerms(guard, Hold.Holding.START, Hold.Offsets.NONE)))));
         endings.follow(orders);
     }
 
@@ -126,7 +127,7 @@ class EndingsTest {
         run(AgentAction.MONITOR);
         run(AgentAction.MONITOR);
 
-        assertThat(events).containsExactly(new NodeEvent.Examined(0, Set.of(WEB)));
+        assertThat(events).containsExactly(new NodeEvent.Escaped(WEB));
     }
 
     @Test

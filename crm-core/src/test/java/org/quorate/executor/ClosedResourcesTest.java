@@ -101,9 +101,9 @@ class ClosedResourcesTest {
 
         instruct(LONG, PAUSABLE);
         assertThat(reported).contains(WEB);
-        instruct(LONG, PAUSABLE.in(Hold.Stage.PAUSING));
+        instruct(LONG, SampleHolds.in(PAUSABLE, Hold.Stage.PAUSING));
         assertThat(pause()).isTrue();
-        instruct(LONG, PAUSABLE.in(Hold.Stage.RESUMING));
+        instruct(LONG, SampleHolds.in(PAUSABLE, Hold.Stage.RESUMING));
 
         assertThat(resume().join()).isTrue();
         assertThat(isAlive(web) && !shop.isFrozen("web")).isTrue();
@@ -115,7 +115,7 @@ class ClosedResourcesTest {
         shop.service("web");
         strike(SampleHolds.of(Guard.STOP, ZERO), "gave up resources");
 
-        instruct(LONG, PAUSABLE.in(Hold.Stage.PAUSING));
+        instruct(LONG, SampleHolds.in(PAUSABLE, Hold.Stage.PAUSING));
 
         assertThat(pause()).isFalse();
     }
@@ -125,7 +125,7 @@ class ClosedResourcesTest {
     void nothingIsResumedUnderTheDeadlineForWhichItWasClosed() throws IOException {
         shop.service("web");
         pause();
-        var orders = instruct(LONG, PAUSABLE.in(Hold.Stage.RESUMING));
+        var orders = instruct(LONG, SampleHolds.in(PAUSABLE, Hold.Stage.RESUMING));
         Files.createFile(
                 run.resolve("closed/web/paused." + Duration.ofNanos(orders.base()).toMillis() + ".1.x"));
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.NeedsReset;
 import org.quorate.agent.Watchdog.Arming;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Guard;
 
 /** A file stands in for the device. Each time the guardian feeds it, it grows by a byte. */
@@ -119,8 +120,8 @@ class GuardedWatchdogTest {
         await().until(() -> Files.readString(says).equals("starving\n"));
 
         shop.executor
-                .follow(SampleHolds.orders(Duration.ofSeconds(-10), Map.of("db", new Hold(Guard.UNMANAGED,
-                        db.holding(), db.stage(), db.cap(), db.follows(), Hold.Offsets.NONE))));
+                .follow(SampleHolds.orders(Duration.ofSeconds(-10), Map.of("db",
+                        Hold.taken(new HoldTerms(Guard.UNMANAGED, db.holding(), Hold.Offsets.NONE)))));
         await().until(() -> Files.readString(says).startsWith("armed"));
     }
 

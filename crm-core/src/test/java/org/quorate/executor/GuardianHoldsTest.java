@@ -129,8 +129,8 @@ class GuardianHoldsTest {
 
     @Test
     void aHeldOverResourceIsDueAtItsCapWhateverTheBase() throws IOException {
-        var capped = SampleHolds.of(Guard.STOP, ZERO).anchored(Posix.bootTime().toNanos(),
-                Hold.Follows.LEASE);
+        var capped = new Hold(SampleHolds.of(Guard.STOP, ZERO).terms(), Hold.Stage.RUNNING,
+                new Hold.Tenure.Reported(Posix.bootTime().toNanos()));
 
         files.write(SampleHolds.orders(LONG, Map.of("web", capped, "db", SampleHolds.of(Guard.STOP, ZERO))));
 
@@ -143,10 +143,10 @@ class GuardianHoldsTest {
     @Test
     void newHoldsAreNotJudgedByTheOldBase() throws IOException {
         var hold = SampleHolds.of(Guard.PAUSE, ZERO);
-        files.write(SampleHolds.orders(PAST, Map.of("web", hold.in(Hold.Stage.PAUSED))));
+        files.write(SampleHolds.orders(PAST, Map.of("web", SampleHolds.in(hold, Hold.Stage.PAUSED))));
         endGuardian();
         var before = Files.readString(run.resolve("deadline"));
-        var resuming = SampleHolds.orders(LONG, Map.of("web", hold.in(Hold.Stage.RESUMING)));
+        var resuming = SampleHolds.orders(LONG, Map.of("web", SampleHolds.in(hold, Hold.Stage.RESUMING)));
         files.write(resuming);
         Files.writeString(run.resolve("deadline"), before);
 

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Guard;
 
 /** Builds the guardian's orders for tests. */
@@ -16,15 +17,15 @@ final class SampleHolds {
     /** A running resource that follows the lease, with all its deadlines this long after the base. */
     static Hold of(Guard guard, Duration after) {
         long nanos = after.toNanos();
-        return new Hold(guard, Hold.Holding.START, Hold.Stage.RUNNING, Hold.NEVER, Hold.Follows.LEASE,
-                new Hold.Offsets(nanos, nanos, nanos, nanos));
+        return Hold.taken(new HoldTerms(guard, Hold.Holding.START,
+                new Hold.Offsets(nanos, nanos, nanos, nanos)));
     }
 
     /** One that is killed this long after the base, and that its node gives up earlier by the slack. */
     static Hold due(Duration after, Duration slack) {
         long nanos = after.toNanos();
-        return new Hold(Guard.STOP, Hold.Holding.START, Hold.Stage.RUNNING, Hold.NEVER, Hold.Follows.LEASE,
-                new Hold.Offsets(nanos - slack.toNanos(), nanos, nanos, Hold.NEVER));
+        return Hold.taken(new HoldTerms(Guard.STOP, Hold.Holding.START,
+                new Hold.Offsets(nanos - slack.toNanos(), nanos, nanos, Hold.NEVER)));
     }
 
     /** Orders whose base is this far from now, in whole milliseconds. */
@@ -32,5 +33,9 @@ final class SampleHolds {
         var all = new TreeMap<ResourceId, Hold>();
         holds.forEach((resource, hold) -> all.put(new ResourceId(resource), hold));
         return new GuardOrders(Duration.ofMillis(Posix.bootTime().plus(base).toMillis()).toNanos(), all);
+    }
+
+    static Hold in(Hold hold, Hold.Stage stage) {
+        return new Hold(hold.terms(), stage, hold.tenure());
     }
 }

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
@@ -30,7 +31,7 @@ final class SimulatedGuardian {
     /** The deadlines of the current orders that have been enforced. */
     private final Map<ResourceId, Long> enforced = new HashMap<>();
     /** The holds that have expired, and whose resources are about to be paused or killed. */
-    private final SortedMap<ResourceId, Hold> expired = new TreeMap<>();
+    private final SortedMap<ResourceId, Consumer<ResourceId>> expired = new TreeMap<>();
     private final SimulatedClosings closings = new SimulatedClosings(this::enforce, this::orders);
     private GuardOrders orders = GuardOrders.NONE;
     private long deadline = Hold.NEVER;
@@ -153,7 +154,9 @@ final class SimulatedGuardian {
             if (until >= due && enforced.putIfAbsent(resource, due) == null) {
                 boolean isKilledAlready = closings.has(resource) && !expired.containsKey(resource)
                         && !machine.services().isPaused(resource);
-                expired.put(resource, isKilledAlready ? hold.in(Hold.Stage.RELEASING) : hold);
+                expired.put(resource, hold.isToBePaused() && !isKilledAlready
+                        ? machine.processes()::pause
+                        : machine.processes()::kill);
                 closings.close(resource, due);
             }
         });
@@ -163,11 +166,7 @@ final class SimulatedGuardian {
     private void enforce() {
         while (!expired.isEmpty()) {
             var next = expired.pollFirstEntry();
-            if (next.getValue().isToBePaused()) {
-                machine.processes().pause(next.getKey());
-            } else {
-                machine.processes().kill(next.getKey());
-            }
+            next.getValue().accept(next.getKey());
         }
     }
 }

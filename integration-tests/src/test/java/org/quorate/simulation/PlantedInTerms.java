@@ -17,6 +17,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.ActionId;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
@@ -63,7 +64,7 @@ final class PlantedInTerms {
     }
 
     static Hold with(Hold hold, Hold.Offsets offsets) {
-        return new Hold(hold.guard(), hold.holding(), hold.stage(), hold.cap(), hold.follows(), offsets);
+        return new Hold(new HoldTerms(hold.guard(), hold.holding(), offsets), hold.stage(), hold.tenure());
     }
 
     /** A lost owner takes a longer grace from the configuration. The claimer has read the shorter one. */
@@ -196,7 +197,7 @@ final class PlantedInTerms {
         private static GuardOrders renewed(GuardOrders orders, long anchor) {
             var holds = new TreeMap<>(orders.holds());
             holds.replaceAll((_, hold) -> hold.isHeldOver()
-                    ? hold.anchored(Math.max(hold.cap(), anchor), hold.follows())
+                    ? capped(hold, Math.max(hold.cap(), anchor))
                     : hold);
             return new GuardOrders(orders.base(), holds);
         }
@@ -264,5 +265,10 @@ final class PlantedInTerms {
                                     result.at(), result.took(), "", result.digest()),
                             told.at());
         }
+    }
+
+    private static Hold capped(Hold hold, long cap) {
+        return new Hold(hold.terms(), hold.stage(),
+                hold.followsLease() ? new Hold.Tenure.Reported(cap) : new Hold.Tenure.HeldOver(cap));
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Maintenance;
+import org.quorate.state.OtherOwner;
 import org.quorate.state.Work.Run;
 import org.quorate.state.Work.Task;
 
@@ -83,6 +84,15 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
                         && run.node().equals(node) && run.incarnation().equals(incarnation)
                         && !progress.hasEnded(action)
                         && action.after().stream().allMatch(progress::hasSucceeded));
+    }
+
+    /** What the log knows of the resource on this node. A refresh erases that. */
+    Activity activity(ResourceId id) {
+        return cluster.resource(id).on(node).activity();
+    }
+
+    boolean mayBeElsewhere(ResourceId id) {
+        return OtherOwner.isAnyElsewhere(cluster, id, node);
     }
 
     /** What the node may have of a resource that runs here. */

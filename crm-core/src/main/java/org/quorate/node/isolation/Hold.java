@@ -7,13 +7,9 @@ import org.quorate.state.Guard;
  * incarnations, and through the run folder also daemons. All times are nanoseconds on CLOCK_BOOTTIME.
  *
  * <p>The times of a hold count from its <i>anchor</i>, which is the end of a lease plus most of the isolation
- * budget. A hold of the current incarnation follows the {@link GuardOrders#base base}, which each renewal
- * moves. A hold of an earlier incarnation keeps its last anchor as a cap, until the log gives the resource
- * back.
- *
- * @param cap the latest anchor; {@link #NEVER} for a hold of the current incarnation
+ * budget. Only {@link HoldMachine} changes a hold.
  */
-public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows follows, Offsets offsets) {
+public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
 
     /** A time or an offset that never comes. */
     public static final long NEVER = Long.MAX_VALUE;
@@ -30,23 +26,49 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
         PROMOTED_INSTANCE
     }
 
-    /**
-     * The legal changes are RUNNING to PAUSING to PAUSED to RESUMING to RUNNING; RESUMING to PAUSING; and any
-     * of these to RELEASING, then KILLED if the stop was late, then RELEASED.
-     */
+    /** What the node has done with the resource. */
     public enum Stage {
 
-        RUNNING, PAUSING, PAUSED, RESUMING, RELEASING, KILLED, RELEASED;
+        /** The node has left it alone. Actions of the cluster may start or stop it meanwhile. */
+        RUNNING,
+        /** The guardian was asked to pause it. */
+        PAUSING,
+        /** Its addresses are removed, and its processes are frozen. */
+        PAUSED,
+        /** It is being thawed, and its addresses are being added. */
+        RESUMING,
+        /** Its agent stops or demotes it. It is killed if that is late. */
+        RELEASING,
+        /** It is killed, and its agent removes what killing leaves behind. */
+        KILLED,
+        /** The release has ended but may have failed, so the watchdog's deadline stays. */
+        RELEASED;
 
         /** Whether the node has given the resource up. */
         public boolean isEnding() {
-            return compareTo(RELEASING) >= 0;
+            return switch (this) {
+                case RUNNING, PAUSING, PAUSED, RESUMING -> false;
+                case RELEASING, KILLED, RELEASED -> true;
+            };
         }
     }
 
-    /** Whether renewals of the lease move the anchor, up to the cap. */
-    public enum Follows {
-        LEASE, NOTHING
+    /** Which incarnation has the resource, and thus which lease its deadlines count from. */
+    public sealed interface Tenure {
+
+        Tenure CURRENT = new Current();
+
+        /** This incarnation has it. Its anchor is the {@link GuardOrders#base base}, which renewals move. */
+        record Current() implements Tenure {}
+
+        /** An earlier incarnation had it. The last anchor of that one stays. */
+        record HeldOver(long anchor) implements Tenure {}
+
+        /**
+         * It is held over, and this incarnation has found it and told the log. A takeover may now count from
+         * either lease, so the earlier one decides.
+         */
+        record Reported(long anchor) implements Tenure {}
     }
 
     /**
@@ -62,20 +84,47 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
         public static final Offsets NONE = new Offsets(NEVER, NEVER, NEVER, NEVER);
     }
 
+    /** The hold of a resource that this incarnation starts or finds. */
+    public static Hold taken(HoldTerms terms) {
+        return new Hold(terms, Stage.RUNNING, Tenure.CURRENT);
+    }
+
+    /** The hold of a resource that may be running since before this incarnation. */
+    public static Hold leftOver(HoldTerms terms, long anchor) {
+        return new Hold(terms, Stage.RUNNING, new Tenure.HeldOver(anchor));
+    }
+
+    public Guard guard() {
+        return terms.guard();
+    }
+
+    public Holding holding() {
+        return terms.holding();
+    }
+
+    public Offsets offsets() {
+        return terms.offsets();
+    }
+
     /** Whether an earlier incarnation held it, and the log has not given it back. */
     public boolean isHeldOver() {
-        return cap != NEVER;
+        return !(tenure instanceof Tenure.Current);
+    }
+
+    /** Whether the end of this incarnation's lease limits the deadlines. */
+    public boolean followsLease() {
+        return !(tenure instanceof Tenure.HeldOver);
     }
 
     /** Whether the guardian pauses it at its deadline. Otherwise it kills. */
     public boolean isToBePaused() {
-        return guard == Guard.PAUSE && stage.compareTo(Stage.RESUMING) <= 0;
+        return guard() == Guard.PAUSE && !stage.isEnding();
     }
 
     /** The offset at which the guardian acts; {@link #NEVER} if it has nothing to do in this stage. */
     public long guardianOffset() {
         return switch (stage) {
-            case RUNNING, PAUSING, RESUMING, RELEASING -> offsets.guardian();
+            case RUNNING, PAUSING, RESUMING, RELEASING -> offsets().guardian();
             case PAUSED, KILLED, RELEASED -> NEVER;
         };
     }
@@ -85,29 +134,30 @@ public record Hold(Guard guard, Holding holding, Stage stage, long cap, Follows 
     }
 
     public long killAt(long base) {
-        return at(base, offsets.kill());
+        return at(base, offsets().kill());
     }
 
     public long resetAt(long base) {
-        return at(base, offsets.reset());
+        return at(base, offsets().reset());
     }
 
     /** The time from which the offsets count; {@link #NEVER} if there is neither a base nor a cap. */
     public long anchor(long base) {
-        return follows == Follows.LEASE && base != GuardOrders.NO_BASE ? Math.min(cap, base) : cap;
+        return followsLease() && base != GuardOrders.NO_BASE ? Math.min(cap(), base) : cap();
+    }
+
+    /** The latest anchor that renewals can reach; {@link #NEVER} if there is no limit. */
+    public long cap() {
+        return switch (tenure) {
+            case Tenure.Current _ -> NEVER;
+            case Tenure.HeldOver(var anchor) -> anchor;
+            case Tenure.Reported(var anchor) -> anchor;
+        };
     }
 
     /** The time of an offset. */
     public long at(long base, long offset) {
         long anchor = anchor(base);
         return offset == NEVER || anchor == NEVER ? NEVER : anchor + offset;
-    }
-
-    public Hold in(Stage changed) {
-        return new Hold(guard, holding, changed, cap, follows, offsets);
-    }
-
-    public Hold anchored(long changedCap, Follows changed) {
-        return new Hold(guard, holding, stage, changedCap, changed, offsets);
     }
 }

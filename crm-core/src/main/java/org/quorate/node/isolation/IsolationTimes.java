@@ -54,10 +54,9 @@ public final class IsolationTimes {
     /** When the daemon next acts on a hold by itself: it pauses it, stops it, or ends its pause. */
     public long dueAt(Hold hold, long base) {
         long release = hold.at(base, hold.offsets().release());
-        if (!hold.guard().hasDeadline() && base != GuardOrders.NO_BASE) {
+        if (release != NEVER && !hold.guard().hasDeadline() && base != GuardOrders.NO_BASE) {
             // No takeover counts from an earlier incarnation's lease here, so the newest one decides.
-            release = Math.max(release,
-                    hold.anchored(base, Hold.Follows.NOTHING).at(base, hold.offsets().release()));
+            release = Math.max(release, base + hold.offsets().release());
         }
         return switch (hold.stage()) {
             case RUNNING, RESUMING -> release;
