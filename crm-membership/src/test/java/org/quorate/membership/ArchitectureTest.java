@@ -53,6 +53,11 @@ class ArchitectureTest {
             .dependOnClassesThat().resideInAPackage("org.apache.ratis..");
 
     @ArchTest
+    static final ArchRule ONE_CLASS_OPENS_PRIVATE_MEMBERS = noClasses().that()
+            .doNotHaveSimpleName("RatisInternals").should().dependOnClassesThat()
+            .areAssignableTo(java.lang.reflect.AccessibleObject.class);
+
+    @ArchTest
     static final ArchRule ONLY_THE_ASSEMBLY_KNOWS_THE_LOG_ON_RATIS = noClasses()
             .that(resideInAPackage(PORTS + "..").and(not(resideInAnyPackage(RATIS, ASSEMBLY)))).should()
             .dependOnClassesThat().resideInAPackage(RATIS);

@@ -100,25 +100,21 @@ final class LeaderChanges {
         }
     }
 
-    /** Ratis' public request is refused after any failed election, so this calls the method behind it. */
     private boolean becomeCandidate(NodeName silentLeader, long term) {
         try {
-            var change = division.getClass().getDeclaredMethod("changeToCandidate", boolean.class);
-            change.setAccessible(true);
             // Ratis changes its role only under this lock.
             synchronized (division) {
                 if (!mayStand(silentLeader, term)) {
                     return false;
                 }
-                change.invoke(division, true);
+                RatisInternals.stand(division);
             }
             LOG.info("this node stands for election: leader={} term={}",
                     silentLeader.equals(self) ? "none" : "silent " + silentLeader,
                     division.getInfo().getCurrentTerm());
             return true;
-        } catch (ReflectiveOperationException | RuntimeException e) {
-            LOG.info("this node does not stand for election: {}",
-                    String.valueOf(e.getCause() == null ? e : e.getCause()));
+        } catch (RuntimeException e) {
+            LOG.info("this node does not stand for election: {}", e.getMessage());
             return false;
         }
     }

@@ -1,9 +1,7 @@
 package org.quorate.membership.ratis;
 
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.quorate.membership.lease.LogEnd;
 
 /**
@@ -18,11 +16,7 @@ final class LogEndReader {
 
     LogEndReader(RaftLog log) {
         this.log = log;
-        try {
-            lock = ((ReadWriteLock) LeanStart.field(RaftLogBase.class, "lock").get(log)).readLock();
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis has no lock of the log", e);
-        }
+        lock = RatisInternals.readLock(log);
     }
 
     /**

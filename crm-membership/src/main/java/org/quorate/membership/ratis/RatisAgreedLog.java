@@ -119,7 +119,7 @@ public final class RatisAgreedLog implements LogControl {
                     .build();
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
             limits.follow(division);
-            LeanStart.startOrClose(server, division, machine);
+            ReplicaStart.startOrClose(server, division, machine);
             if (marker.log() != VoterMarker.Log.FORMATTED) {
                 marker.formatted().write(settings.dataFolder());
             }
@@ -186,9 +186,9 @@ public final class RatisAgreedLog implements LogControl {
                 : new Leadership.Follows(VoterMarker.nodeOf(leader.toString()), term);
     }
 
-    /** See {@link LeanStart#awaitReplay}. */
+    /** See {@link ReplicaStart#awaitReplay}. */
     public void awaitReplay() {
-        LeanStart.awaitReplay(division);
+        ReplicaStart.awaitReplay(division);
     }
 
     long appliedIndex() {

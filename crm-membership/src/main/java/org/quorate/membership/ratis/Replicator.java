@@ -208,16 +208,8 @@ final class Replicator extends LogAppenderBase {
      */
     private void heed(long term) {
         pause();
-        if (term <= getServer().getInfo().getCurrentTerm()) {
-            return;
-        }
-        try {
-            var stepDown = getLeaderState().getClass().getDeclaredMethod("submitStepDownEvent", long.class,
-                    LeaderState.StepDownReason.class);
-            stepDown.setAccessible(true);
-            stepDown.invoke(getLeaderState(), term, LeaderState.StepDownReason.HIGHER_TERM);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis cannot be made to step down", e);
+        if (term > getServer().getInfo().getCurrentTerm()) {
+            RatisInternals.stepDown(getLeaderState(), term);
         }
     }
 

@@ -1,22 +1,17 @@
 package org.quorate.membership.ratis;
 
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import javax.management.ObjectName;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.JmxRegister;
-import org.apache.ratis.util.JvmPauseMonitor;
-import org.apache.ratis.util.MemoizedSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts a Ratis server without the costs that it has no setting for. See docs/design/log.md. */
-final class LeanStart {
+/** Starts a Ratis server, and has its log applied without delay. */
+final class ReplicaStart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeanStart.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaStart.class);
     /** Ratis' updater polls ten times a second, because it can miss a signal. */
     private static final Duration UPDATER_POLL = Duration.ofSeconds(10);
     /** A log that has applied nothing for this long is at rest. */
@@ -24,22 +19,18 @@ final class LeanStart {
     private static final Duration REPLAY_LIMIT = Duration.ofMillis(500);
     private static final Duration REPLAY_POLL = Duration.ofMillis(2);
 
-    private LeanStart() {}
+    private ReplicaStart() {}
 
     /** Closes the server if the start fails. Otherwise its threads would keep the process alive. */
     static void startOrClose(RaftServer server, RaftServer.Division division, RatisStateMachine machine)
             throws IOException {
         try {
-            startWithoutJmx(server, division);
-            ((JvmPauseMonitor) read(server, "pauseMonitor")).stop();
-            keepSignals(((MemoizedSupplier<?>) read(read(division, "state"), "stateMachineUpdater")).get(),
-                    () -> rest(machine, division));
-        } catch (IOException | RuntimeException e) {
+            server.start();
+            keepSignals(division, () -> rest(machine, division));
+        } catch (IOException | RuntimeException | LinkageError e) {
             machine.expectClose();
             server.close();
             throw e;
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis lacks a field", e);
         }
     }
 
@@ -55,22 +46,9 @@ final class LeanStart {
         }
     }
 
-    /** Ratis does not register a bean that has a name already. */
-    private static void startWithoutJmx(RaftServer server, RaftServer.Division division)
-            throws IOException, ReflectiveOperationException {
-        var bean = read(division, "jmxAdapter");
-        var name = field(JmxRegister.class, "registeredName");
-        name.set(bean, ObjectName.WILDCARD);
-        try {
-            server.start();
-        } finally {
-            name.set(bean, null);
-        }
-    }
-
     /** A signal may still go to the old object, so the new one begins as given. */
-    private static void keepSignals(Object updater, Runnable atRest) throws ReflectiveOperationException {
-        var kept = new KeptSignal(updater) {
+    private static void keepSignals(RaftServer.Division division, Runnable atRest) {
+        var kept = new KeptSignal(division.getMemberId()) {
 
             private boolean isAtRest;
 
@@ -84,7 +62,7 @@ final class LeanStart {
                 return !isAtRest;
             }
         };
-        field(updater.getClass(), "awaitForSignal").set(updater, kept);
+        RatisInternals.wakeUpdaterBy(division, kept);
         kept.signal();
     }
 
@@ -95,15 +73,5 @@ final class LeanStart {
         } catch (IOException | IllegalStateException | OutOfMemoryError e) {
             LOG.debug("no snapshot at rest: {}", e.getMessage());
         }
-    }
-
-    private static Object read(Object owner, String name) throws ReflectiveOperationException {
-        return field(owner.getClass(), name).get(owner);
-    }
-
-    static Field field(Class<?> owner, String name) throws NoSuchFieldException {
-        var field = owner.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 }
