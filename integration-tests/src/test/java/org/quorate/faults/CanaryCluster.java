@@ -24,7 +24,7 @@ final class CanaryCluster extends StormCluster {
     /** The programs and traces. All nodes and the lab's holder see it. */
     static final String FOLDER = NamespaceLab.SHARED + "/storm";
     private static final List<String> PROGRAMS = List.of("canary.pl", "addresses.pl", "wire.pl", "unit.pl",
-            "monitor.pl", "evict.pl", "bad-disk.c", "boot.sh");
+            "monitor.pl", "evict.pl", "stalls.pl", "bad-disk.c", "boot.sh");
     /** More than the signs of five seconds, in bytes. */
     private static final int RECENT = 1 << 20;
 
@@ -51,6 +51,7 @@ final class CanaryCluster extends StormCluster {
             Files.writeString(file(program), BundledScript.of(CanaryCluster.class, program));
         }
         lab().runInHolder("cd " + FOLDER + "; perl wire.pl </dev/null >wire 2>wire.log &");
+        lab().runInHolder("cd " + FOLDER + "; perl stalls.pl </dev/null >>stalls 2>stalls.log");
         if (hasBadDisk()) {
             long syncMs = round.machine().has(Trait.SLOW_DISK) ? StormMachine.SLOW_SYNC.toMillis() : 0;
             lab().runInHolder(

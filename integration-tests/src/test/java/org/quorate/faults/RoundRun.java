@@ -119,6 +119,7 @@ final class RoundRun {
                         .filter(run -> run.ended() > judgedFrom).toList(),
                 cluster.wire(),
                 Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
+        tellStalls();
         var result = new RoundResult(seen, logBefore, lines, new RoundResult.Healing(healing, unhealed),
                 testimony);
         // A scripted round has checks of its own, which come later.
@@ -127,6 +128,16 @@ final class RoundRun {
             Files.writeString(result.folder().resolve("story.txt"), result.story());
         }
         return result;
+    }
+
+    /** They help to explain a failed round. The judges do not see them, so they excuse nothing. */
+    private void tellStalls() throws IOException {
+        for (var stall : cluster.trace("stalls").lines().toList()) {
+            var words = stall.split(" ", 3);
+            long from = Long.parseLong(words[1]);
+            lines.add(new Line(from, "the host's processor " + words[0] + " stands still for "
+                    + Micros.asSeconds(Long.parseLong(words[2]) - from)));
+        }
     }
 
     /** Loads the resources and waits until they run. Returns what is wrong if they do not. */
