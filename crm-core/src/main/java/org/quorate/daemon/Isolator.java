@@ -24,6 +24,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.ReleaseChain;
+import org.quorate.node.isolation.ReleaseChain.Ending;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,10 +43,6 @@ final class Isolator {
     /** The later deadlines of the resources that are being released. */
     private final ConcurrentMap<String, Long> postponed = new ConcurrentHashMap<>();
 
-    private enum Ending {
-        SUCCEEDED, FAILED, LATE
-    }
-
     Isolator(LocalExecutor executor, BootClock clock, Inbox inbox) {
         this.executor = executor;
         this.clock = clock;
@@ -60,7 +58,9 @@ final class Isolator {
                 .map(AgentCall::resource).collect(Collectors.toSet()));
         for (var calls : isolate.chains()) {
             calls.forEach(call -> postponed.remove(call.resource()));
-            Thread.ofVirtual().name("isolate").start(new Chain(calls, isolate.deadlineBootNanos())::run);
+            var chain = ReleaseChain.of(calls, isolate.deadlineBootNanos());
+            var runner = new Runner();
+            Thread.ofVirtual().name("isolate").start(() -> runner.run(chain));
         }
     }
 
@@ -100,41 +100,24 @@ final class Isolator {
         return how;
     }
 
-    /** The calls that must run in order. Only its own thread uses it. */
-    private final class Chain {
+    /** Runs one chain. Only its own thread uses it. */
+    private final class Runner {
 
-        private final List<AgentCall> calls;
         private final long begun = clock.nanos();
         /** For each resource that was killed, the description of that. */
         private final Map<String, String> killed = new HashMap<>();
-        private long deadline;
 
-        Chain(List<AgentCall> calls, long deadline) {
-            this.calls = calls;
-            this.deadline = deadline;
-        }
-
-        void run() {
-            for (int i = 0; i < calls.size(); i++) {
-                var call = calls.get(i);
-                var rest = calls.subList(i, calls.size());
-                var ending = perform(rest);
-                if (ending == Ending.LATE) {
-                    // Other nodes take over soon. The agents still get to remove what killing leaves behind.
-                    kill(rest);
-                    deadline = Hold.NEVER;
-                    ending = perform(rest);
-                }
-                if (i + 1 == calls.size() || !calls.get(i + 1).resource().equals(call.resource())) {
-                    finish(call, ending);
-                }
+        void run(ReleaseChain whole) {
+            var chain = whole;
+            while (!chain.left().isEmpty()) {
+                var step = chain.after(perform(chain));
+                kill(step.toKill());
+                step.finished().ifPresent(this::finish);
+                chain = step.rest();
             }
         }
 
-        private void finish(AgentCall last, Ending ending) {
-            if (ending != Ending.SUCCEEDED) {
-                kill(List.of(last));
-            }
+        private void finish(AgentCall last) {
             inbox.accept(new NodeEvent.Isolated(new ResourceId(last.resource()), killed.getOrDefault(
                     last.resource(),
                     last.action() == AgentAction.DEMOTE ? QuorumLossRecord.DEMOTED : "stopped")));
@@ -146,7 +129,7 @@ final class Isolator {
             var kills = new HashMap<String, CompletableFuture<String>>();
             for (var call : left) {
                 var why = "its " + call.action().word() + " had not succeeded after " + waitedMs + " ms";
-                kills.computeIfAbsent(call.resource(), resource -> kill(resource, why));
+                kills.put(call.resource(), kill(call.resource(), why));
             }
             kills.forEach((resource, how) -> killed.putIfAbsent(resource, how.join()));
         }
@@ -162,28 +145,26 @@ final class Isolator {
             });
         }
 
-        /** The time that the resources of these calls have left, in nanoseconds. */
-        private long timeFor(List<AgentCall> rest) {
-            long earliest = rest.stream()
-                    .mapToLong(call -> Math.max(deadline, postponed.getOrDefault(call.resource(), deadline)))
-                    .min().orElseThrow();
+        /** The time that the chain has left, in nanoseconds. */
+        private long timeFor(ReleaseChain chain) {
+            long earliest = chain.deadline(postponed);
             return earliest == Hold.NEVER ? Long.MAX_VALUE : earliest - clock.nanos();
         }
 
         /**
-         * Runs the first of these calls. Without a deadline, its timeout and those of the calls that it
+         * Runs the chain's first call. Without a deadline, its timeout and those of the calls that it
          * queues behind limit the wait.
          */
-        private Ending perform(List<AgentCall> rest) {
-            long left = timeFor(rest);
+        private Ending perform(ReleaseChain chain) {
+            long left = timeFor(chain);
             if (left <= 0) {
                 return Ending.LATE;
             }
             var ticket = lastTicket.decrementAndGet();
             var ended = new CompletableFuture<AgentOutcome>();
             stops.put(ticket, ended);
-            executor.runner().run(ticket, rest.getFirst());
-            for (; left > 0; left = timeFor(rest)) {
+            executor.runner().run(ticket, chain.left().getFirst());
+            for (; left > 0; left = timeFor(chain)) {
                 try {
                     return ending(ended.get(left, TimeUnit.NANOSECONDS));
                 } catch (TimeoutException _) {

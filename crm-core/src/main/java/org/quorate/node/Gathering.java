@@ -38,7 +38,13 @@ public record Gathering(List<NodeEvent> events, long untilBootNanos) {
 
     /** Adds new events. A renewal of the lease never waits: it overtakes a long wait and ends a short one. */
     public Split with(List<NodeEvent> fresh, LocalState state, long now) {
-        if (events.isEmpty() && !hasBacklog(state)) {
+        return with(fresh, state, now, BACKLOG);
+    }
+
+    /** The same for an executor that has a backlog with so many actions, as a small simulated one does. */
+    public Split with(List<NodeEvent> fresh, LocalState state, long now, int backlog) {
+        boolean hasBacklog = state.actions().begun().size() >= backlog;
+        if (events.isEmpty() && !hasBacklog) {
             return new Split(fresh, NONE);
         }
         var all = new ArrayList<>(events);
@@ -46,7 +52,7 @@ public record Gathering(List<NodeEvent> events, long untilBootNanos) {
             all.removeIf(NodeEvent.Applied.class::isInstance);
         }
         all.addAll(fresh);
-        if (!hasBacklog(state) || all.size() >= BACKLOG) {
+        if (!hasBacklog || all.size() >= BACKLOG) {
             return new Split(all, NONE);
         }
         var renewals = all.stream().filter(NodeEvent.LeaseHeld.class::isInstance).toList();

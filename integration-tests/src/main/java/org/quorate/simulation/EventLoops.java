@@ -10,6 +10,7 @@ import org.quorate.dc.DcEffect;
 import org.quorate.dc.DcEvent;
 import org.quorate.dc.DcState;
 import org.quorate.membership.lease.HeartbeatEvent;
+import org.quorate.node.Gathering;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeController;
 import org.quorate.node.NodeEffect;
@@ -23,6 +24,9 @@ import org.quorate.node.Now;
 final class EventLoops {
 
     static final long USUALLY_SLOWEST = 200_000;
+    /** In one of so many runs, a few actions count as the backlog at which the loop gathers its events. */
+    private static final int CROWDED_ONE_IN = 5;
+    private static final int SMALL_BACKLOG = 2;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final SimulatedDaemon daemon;
@@ -31,13 +35,14 @@ final class EventLoops {
     private final Queue<Runnable> queue = new ArrayDeque<>();
     private final Queue<DcEvent> undecided = new ArrayDeque<>();
     private LocalState local;
+    private Gathering gathering = Gathering.NONE;
     private DcState dc;
     private long nodeWake = NEVER;
     private long dcWake = NEVER;
     private boolean stateWaits;
     private boolean draining;
-    private final List<NodeEvent> gathered = new ArrayList<>();
-    private boolean gathering;
+    private final List<NodeEvent> batch = new ArrayList<>();
+    private boolean isBatching;
     private long slowest = USUALLY_SLOWEST;
     private long stopAtStart;
     private long slowestDecision;
@@ -121,23 +126,23 @@ final class EventLoops {
     }
 
     private void handleAsOneBatch() {
-        gathering = true;
+        isBatching = true;
         while (!queue.isEmpty()) {
             queue.remove().run();
         }
-        gathering = false;
-        if (!gathered.isEmpty()) {
-            var events = List.copyOf(gathered);
-            gathered.clear();
-            step(events);
+        isBatching = false;
+        if (!batch.isEmpty()) {
+            var events = List.copyOf(batch);
+            batch.clear();
+            gather(events);
         }
     }
 
     private void hear(NodeEvent event) {
-        if (gathering) {
-            gathered.add(event);
+        if (isBatching) {
+            batch.add(event);
         } else {
-            step(List.of(event));
+            gather(List.of(event));
         }
     }
 
@@ -149,6 +154,19 @@ final class EventLoops {
             if (!queue.isEmpty()) {
                 drainSoon();
             }
+        }
+    }
+
+    private void gather(List<NodeEvent> events) {
+        int backlog = machine.world().seed() % CROWDED_ONE_IN == 0 ? SMALL_BACKLOG : Integer.MAX_VALUE;
+        var split = gathering.with(events, local, machine.clock().boot(), backlog);
+        gathering = split.waiting();
+        if (!split.due().isEmpty()) {
+            step(split.due());
+        }
+        if (gathering.untilBootNanos() < nodeWake) {
+            machine.world().happened(FaultEffect.EVENTS_GATHERED);
+            wakeNode(gathering.untilBootNanos());
         }
     }
 

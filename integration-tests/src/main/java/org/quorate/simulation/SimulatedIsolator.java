@@ -1,6 +1,5 @@
 package org.quorate.simulation;
 
-import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,19 +9,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentCall;
-import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.ReleaseChain;
+import org.quorate.node.isolation.ReleaseChain.Ending;
 import org.quorate.simulation.SimulatedAgentRun.Purpose;
 import org.quorate.state.Guard;
 
 /** Releases, pauses and resumes resources for one life of a daemon, like the daemon's {@code Isolator}. */
 final class SimulatedIsolator {
-
-    /** With less time than this until the deadline, no agent is started. */
-    private static final long LEAST_TIME = 1_000_000;
 
     private final SimulatedDaemon daemon;
     private final Machine machine;
@@ -119,90 +116,77 @@ final class SimulatedIsolator {
         daemon.life().in(machine.world().dice().millis(1, 12), what);
     }
 
-    /** Runs the chain's demotions and stops in sequence. At the deadline, kills what is left first. */
     void isolate(List<AgentCall> calls, long deadline) {
         calls.forEach(call -> machine.world().harms(machine, new ResourceId(call.resource()), Harm.RELEASED));
         calls.forEach(call -> postponed.remove(call.resource()));
-        var chain = new Chain(calls);
-        if (deadline != Hold.NEVER && deadline - machine.clock().boot() < LEAST_TIME) {
-            chain.expire();
-            return;
-        }
-        chain.runNext();
-        chain.expireAt(deadline);
+        run(ReleaseChain.of(calls, deadline));
     }
 
     void postpone(ResourceId resource, long deadline) {
         postponed.put(resource.value(), deadline);
     }
 
-    /** The calls of one chain that have not ended. */
-    private final class Chain {
+    private void run(ReleaseChain chain) {
+        if (!chain.left().isEmpty()) {
+            new FirstCall(chain).begin();
+        }
+    }
 
-        private final ArrayDeque<AgentCall> left;
-        /** Identifies the running call. */
-        private Object running = new Object();
+    /** The running call of a chain. */
+    private final class FirstCall {
 
-        Chain(List<AgentCall> calls) {
-            left = new ArrayDeque<>(calls);
+        private final ReleaseChain chain;
+        private boolean hasEnded;
+
+        FirstCall(ReleaseChain chain) {
+            this.chain = chain;
         }
 
-        void runNext() {
-            var call = left.peek();
-            if (call == null) {
+        void begin() {
+            long deadline = chain.deadline(postponed);
+            if (deadline <= machine.clock().boot()) {
+                end(Ending.LATE);
                 return;
             }
-            var key = new Object();
-            running = key;
-            executor.run(key, call, Purpose.LETTING_GO, (outcome, _) -> {
-                if (running.equals(key) && outcome.equals(Executor.STRUCK)) {
-                    expire();
-                } else if (running.equals(key)) {
-                    ended(left.remove(), outcome);
-                    runNext();
+            var call = chain.left().getFirst();
+            executor.run(this, call, Purpose.LETTING_GO, (outcome, _) -> {
+                if (!hasEnded && outcome.code() == ExitCode.OK) {
+                    machine.world().ended(machine, call, outcome);
+                    end(Ending.SUCCEEDED);
+                } else {
+                    end(outcome.equals(Executor.STRUCK) ? Ending.LATE : Ending.FAILED);
                 }
             });
+            expireAt(deadline);
         }
 
-        private void ended(AgentCall call, AgentOutcome outcome) {
-            var resource = new ResourceId(call.resource());
-            boolean isDown = outcome.code() == ExitCode.OK;
-            if (isDown) {
-                machine.world().ended(machine, call, outcome);
-            } else {
-                killNow(resource);
-            }
-            if (left.stream().noneMatch(later -> later.resource().equals(call.resource()))) {
-                daemon.offer(new NodeEvent.Isolated(resource, isDown ? "let go" : "killed"));
-            }
-        }
-
-        void expireAt(long deadline) {
-            if (deadline == Hold.NEVER) {
+        private void expireAt(long deadline) {
+            if (deadline == Hold.NEVER || hasEnded) {
                 return;
             }
             daemon.life().at(machine.clock().worldAt(deadline), () -> {
-                long later = left.stream()
-                        .mapToLong(call -> postponed.getOrDefault(call.resource(), deadline))
-                        .min().orElse(deadline);
-                if (later > deadline) {
-                    expireAt(later);
+                if (chain.deadline(postponed) > deadline) {
+                    expireAt(chain.deadline(postponed));
                 } else {
-                    expire();
+                    end(Ending.LATE);
                 }
             });
         }
 
-        void expire() {
-            var late = running;
-            running = new Object();
-            executor.cancel(late);
-            for (var resource : left.stream().map(AgentCall::resource).distinct().map(ResourceId::new)
-                    .toList()) {
-                killNow(resource);
-                daemon.offer(new NodeEvent.Killed(resource));
+        private void end(Ending ending) {
+            if (hasEnded) {
+                return;
             }
-            runNext();
+            hasEnded = true;
+            executor.cancel(this);
+            var step = chain.after(ending);
+            for (var call : step.toKill()) {
+                killNow(new ResourceId(call.resource()));
+                daemon.offer(new NodeEvent.Killed(new ResourceId(call.resource())));
+            }
+            step.finished().ifPresent(call -> daemon.offer(new NodeEvent.Isolated(
+                    new ResourceId(call.resource()), ending == Ending.SUCCEEDED ? "let go" : "killed")));
+            run(step.rest());
         }
     }
 }
