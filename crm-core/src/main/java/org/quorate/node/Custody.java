@@ -49,7 +49,7 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
     /** Whether a release, or a stop or demote of an earlier incarnation, has not ended yet. */
     boolean isReleasing() {
         return runningOn.values().stream().anyMatch(Work.Run::bringsDown) || all.values().stream()
-                .anyMatch(hold -> hold.stage() == Hold.Stage.RELEASING || hold.stage() == Hold.Stage.KILLED);
+                .anyMatch(hold -> hold.stage().isReleasing());
     }
 
     /** Whether this incarnation has paused a resource that does not run again yet. */

@@ -1,6 +1,5 @@
 package org.quorate.node;
 
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,7 +23,7 @@ final class HoldEffects {
     static void perform(NodeStep step, SortedMap<ResourceId, Next> changes) {
         var toPause = new TreeSet<ResourceId>();
         var toResume = new TreeSet<ResourceId>();
-        var givenUp = new TreeMap<String, SortedSet<ResourceId>>(Comparator.reverseOrder());
+        var givenUp = new TreeMap<String, SortedSet<ResourceId>>();
         changes.forEach((id, next) -> {
             switch (next.effect()) {
                 case Effect.Nothing _ -> {

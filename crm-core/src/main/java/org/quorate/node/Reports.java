@@ -9,6 +9,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.HoldMachine;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
@@ -50,6 +51,9 @@ final class Reports {
         }
         var well = isSuccess(action.get().work(), record);
         step.state = step.state.withActions(step.state.actions().end(ended.action(), well));
+        if (well && action.get().work() instanceof Run run && run.isProbe()) {
+            HoldUpdates.tell(step, run.resource(), HoldMachine.Event.FOUND_STOPPED);
+        }
         report(step, action.get(), record);
     }
 

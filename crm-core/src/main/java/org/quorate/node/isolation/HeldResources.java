@@ -67,25 +67,6 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
         return pending;
     }
 
-    /**
-     * Whether the log has seen the resource stopped on this incarnation. A node whose log lags may skip that
-     * state, and next see one that a refresh has erased. A start that waits for nothing more still shows it.
-     */
-    boolean wasSeenStopped(ResourceId id) {
-        var activity = cluster.resource(id).on(node).activity();
-        return activity instanceof Activity.Inactive
-                || (activity instanceof Activity.Unknown && !started.contains(id) && isStartReady(id));
-    }
-
-    private boolean isStartReady(ResourceId id) {
-        var progress = cluster.progress();
-        return progress.transition().with(id).stream()
-                .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.START
-                        && run.node().equals(node) && run.incarnation().equals(incarnation)
-                        && !progress.hasEnded(action)
-                        && action.after().stream().allMatch(progress::hasSucceeded));
-    }
-
     /** What the log knows of the resource on this node. A refresh erases that. */
     Activity activity(ResourceId id) {
         return cluster.resource(id).on(node).activity();

@@ -44,6 +44,11 @@ public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
         /** The release has ended but may have failed, so the watchdog's deadline stays. */
         RELEASED;
 
+        /** Whether a release has begun and not ended. */
+        public boolean isReleasing() {
+            return this == RELEASING || this == KILLED;
+        }
+
         /** Whether the node has given the resource up. */
         public boolean isEnding() {
             return switch (this) {

@@ -46,6 +46,8 @@ public final class HoldMachine {
         RELEASED,
         /** This incarnation has found the resource, and tells the log. */
         FOUND,
+        /** A probe of this incarnation has found nothing. */
+        FOUND_STOPPED,
         /** The log knows that nothing is left to hold here. */
         ENDED,
         /**
@@ -79,7 +81,7 @@ public final class HoldMachine {
          */
         record GiveUp(String why) implements Effect {}
 
-        /** Stop it in order, and kill it at that time on CLOCK_BOOTTIME. */
+        /** Stop it in a {@link ReleaseChain}, which kills it at that time on CLOCK_BOOTTIME. */
         record Stop(long killAt) implements Effect {}
     }
 
@@ -105,7 +107,11 @@ public final class HoldMachine {
         }
     }
 
-    /** @throws IllegalStateException if the input cannot occur for this hold */
+    /**
+     * What the input makes of the hold.
+     *
+     * @throws IllegalStateException if the input cannot occur for this hold
+     */
     public static Next next(Hold hold, Input input, Moment now) {
         if (!isLegal(hold, input)) {
             throw new IllegalStateException(input + " cannot happen to " + hold);
@@ -128,6 +134,7 @@ public final class HoldMachine {
             case Event.KILLED -> answer(hold, Stage.RELEASING, in(hold, Stage.KILLED));
             case Event.RELEASED -> stage.isEnding() ? released(hold, now) : same;
             case Event.FOUND -> is(under(hold, new Tenure.Reported(hold.cap())));
+            case Event.FOUND_STOPPED -> foundStopped(hold);
             case Event.ENDED -> Next.GONE;
             case Event.GIVEN_AWAY -> givenAway(hold);
             // Maintenance protects a service that runs. A frozen one serves nobody, and must never wake.
@@ -194,6 +201,11 @@ public final class HoldMachine {
         }
         boolean runsOnDemoted = hold.holding() == Hold.Holding.PROMOTION && !now.isShuttingDown();
         return runsOnDemoted ? is(Hold.leftOver(HoldTerms.SHARED, hold.cap())) : Next.GONE;
+    }
+
+    /** The node takes its own word for it, because a refresh can erase that before the log shows it here. */
+    private static Next foundStopped(Hold hold) {
+        return hold.isHeldOver() && !hold.stage().isReleasing() ? Next.GONE : is(hold);
     }
 
     /** A pause or resume that is under way ends first. The input is then repeated. */

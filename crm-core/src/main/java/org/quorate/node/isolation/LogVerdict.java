@@ -24,7 +24,8 @@ public enum LogVerdict {
             return GIVEN_BACK;
         }
         boolean isKnown = !(held.activity(id) instanceof Activity.Unknown);
-        boolean isOver = held.wasSeenStopped(id) || (isKnown && hold.holding() == Hold.Holding.INSTANCE);
+        boolean isOver = held.activity(id) instanceof Activity.Inactive
+                || (isKnown && hold.holding() == Hold.Holding.INSTANCE);
         boolean isDisowned = isKnown && !isOwner;
         boolean hasEnded = switch (hold.stage()) {
             case RUNNING, PAUSING, RESUMING -> isOver || isDisowned;
