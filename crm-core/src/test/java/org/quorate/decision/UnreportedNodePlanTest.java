@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.ActionWords;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.state.Command;
@@ -59,14 +61,33 @@ class UnreportedNodePlanTest {
                 .noneMatch(line -> line.startsWith("start db"));
     }
 
-    @Test
-    void whatNeedsAPromotedInstanceRunsOnWhileThatIsProbed() {
+    private void dbRunsOnAPromotedDisk() {
         story.configure(Story.primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
         constrain("colocation with inf db disks:Promoted", "order after Mandatory disks:promote db:start");
         set("n1", "master-disk", "10");
         set("n2", "master-disk", "5");
         settle();
         assertThat(story.owners("db")).isEqualTo("n1#1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void nothingIsDemotedUnderADependentThatMayStillRun(boolean isRefreshed) {
+        dbRunsOnAPromotedDisk();
+        story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
+        story.ended(1, 1);
+        if (isRefreshed) {
+            story.refresh("db");
+        }
+
+        story.configure(Story.clone("disks", "disk", "promotable", "true", "target-role", "Unpromoted"));
+
+        assertThat(decide()).noneMatch(line -> line.startsWith("demote disk"));
+    }
+
+    @Test
+    void whatNeedsAPromotedInstanceRunsOnWhileThatIsProbed() {
+        dbRunsOnAPromotedDisk();
 
         story.apply(Story.lost("n1", 1));
         story.apply(Story.joined("n1", 2, Story.UPGRADED));

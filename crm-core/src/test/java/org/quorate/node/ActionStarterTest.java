@@ -271,4 +271,32 @@ class ActionStarterTest {
 
         assertThat(node.begun()).isEqualTo("start db");
     }
+
+    /** It has a deadline from its start on, so the start would be refused as too late and count as failed. */
+    @Test
+    void anInstanceWhosePromotionIsAdoptedStartsOnlyUnderALease() {
+        var old = OneNode.upgraded();
+        old.pass(OneNode.LEASE);
+        old.story.configure(Story.clone("dbs", "db", "promotable", "true"))
+                .adopt(fresh(Story.start("n1", 1, "db")), fresh(Story.promote("n1", 1, "db"), 1));
+
+        old.observeState();
+        assertThat(old.begun()).isEmpty();
+        old.renew();
+        assertThat(old.begun()).isEqualTo("start db");
+    }
+
+    /** In a pair that result may never get there, and the DC would not know what ran after it. */
+    @Test
+    void whatFollowsAFencingWaitsForItsResultInTheLog() {
+        node.story.apply(Story.lost("n2", 1));
+        node.story.adopt(fresh(Story.fence("n2", 1, "n1")), fresh(Story.start("n1", 1, "db"), 1));
+        node.observeState();
+
+        node.ended(1, ExitCode.OK);
+        assertThat(node.begun()).isEmpty();
+        node.story.apply(node.commands().getFirst());
+        node.observeState();
+        assertThat(node.begun()).isEqualTo("start db");
+    }
 }

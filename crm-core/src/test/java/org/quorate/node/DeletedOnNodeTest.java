@@ -6,13 +6,11 @@ import static org.quorate.state.Story.r;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
-import org.quorate.decision.StopgapPlan;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
@@ -65,18 +63,7 @@ class DeletedOnNodeTest {
 
     /** The log has never heard that it runs here. */
     private static OneNode servingWithoutAMajority() {
-        var node = OneNode.ofTwo();
-        node.story.configure(Story.primitive("vip", "exclusivity", "at-least-one"));
-        node.story.adopt(fresh(Story.probe("n1", 2, "vip")), fresh(Story.probe("n2", 1, "vip")));
-        node.story.apply(Story.result(node.story.action(1), 7));
-        node.story.apply(Story.result(node.story.action(2), 7));
-        node.story.delete("db");
-        node.observeState();
-        node.pass(OneNode.LEASE);
-        node.tell(new NodeEvent.Unheard(true, new TreeMap<>()));
-        node.tell(new NodeEvent.Decided(
-                StopgapPlan.of(node.all(NodeEffect.Decide.class).getFirst().question(), Story.NOON)));
-        assertThat(node.begun()).as("%s", node.effects).isEqualTo("start vip");
+        var node = OneNode.startingWithoutAMajority();
         node.tell(new NodeEvent.ActionEnded(node.all(NodeEffect.RunAction.class).getFirst().action(),
                 new AgentOutcome.Exited(ExitCode.OK, "", ""), Duration.ZERO));
         return node;

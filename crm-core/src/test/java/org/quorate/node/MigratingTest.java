@@ -141,4 +141,33 @@ class MigratingTest {
         assertThat(node.commands()).singleElement().isInstanceOfSatisfying(Command.ActionResult.class,
                 result -> assertThat(result.result().digest()).isNotEmpty());
     }
+
+    /** That node is not fenced any more, so a wait for its old incarnation would never end. */
+    @Test
+    void migrateFromRunsWhenASourceThatNeedsFencingIsBack() {
+        var target = OneNode.withGraces();
+        target.story.configure(Story.primitive("db", "isolation", "fence")).started("n2", 1, "db")
+                .migrate("n2", "n1");
+        target.story.ended(1, 0);
+        target.story.apply(Story.lost("n2", 1));
+        target.story.apply(Story.joined("n2", 2, Story.UPGRADED));
+
+        target.observeState();
+
+        assertThat(target.begun()).isEqualTo("migrate_from db");
+    }
+
+    @Test
+    void aTargetDoesNotLeaveWhileTheServiceMayHaveArrived() {
+        story.started("n2", 1, "db").migrate("n2", "n1");
+        story.adopt(Story.carried(story.action(1)));
+        story.ended(1, 0);
+        node.tell(new NodeEvent.LeaveAsked());
+        story.apply(node.commands().getFirst());
+
+        node.observeState();
+
+        assertThat(node.commands()).noneMatch(Command.NodeLeft.class::isInstance);
+        assertThat(node.live(Duration.ofSeconds(5))).noneMatch(Command.NodeLeft.class::isInstance);
+    }
 }

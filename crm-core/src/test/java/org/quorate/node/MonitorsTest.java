@@ -11,8 +11,9 @@ import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.AgentOutcome;
@@ -247,5 +248,20 @@ class MonitorsTest {
     private String digest() {
         return Optional.ofNullable(story.resource("db").on(n("n1")).operations().get("monitor_10000"))
                 .orElseThrow().digest();
+    }
+
+    @Test
+    void aCancelEndsOnlyTheMonitorThatItNames() {
+        story.adopt(Stream.of(1, 2, 3).map(seconds -> fresh(new Work.Run(Story.n("n1"), Story.i(1),
+                Story.r("db"), Work.Task.MONITOR, Duration.ofSeconds(seconds), Role.STARTED, Story.TIMEOUT)))
+                .toArray(Story.Draft[]::new));
+        node.observeState();
+        long second = node.all(NodeEffect.StartMonitor.class).get(1).ticket();
+
+        story.adopt(fresh(new Work.Cancel(Story.n("n1"), Story.i(1), Story.r("db"), "monitor_2000")));
+        node.observeState();
+
+        assertThat(node.all(NodeEffect.CancelMonitor.class))
+                .containsExactly(new NodeEffect.CancelMonitor(second));
     }
 }

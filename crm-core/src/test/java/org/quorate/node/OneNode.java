@@ -1,14 +1,17 @@
 package org.quorate.node;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.n;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
@@ -64,6 +67,23 @@ final class OneNode {
     static OneNode ofTwo() {
         var node = new OneNode(Story.withGraces(2), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING);
         return node.restarted(Inheritance.NOTHING);
+    }
+
+    /** One of two nodes, which has begun to start an at-least-one {@code vip} by itself. */
+    static OneNode startingWithoutAMajority() {
+        var node = ofTwo();
+        node.story.configure(Story.primitive("vip", "exclusivity", "at-least-one"));
+        node.story.adopt(Story.fresh(Story.probe("n1", 2, "vip")), Story.fresh(Story.probe("n2", 1, "vip")));
+        node.story.apply(Story.result(node.story.action(1), 7));
+        node.story.apply(Story.result(node.story.action(2), 7));
+        node.story.delete("db");
+        node.observeState();
+        node.pass(LEASE);
+        node.tell(new NodeEvent.Unheard(true, new TreeMap<>()));
+        node.tell(new NodeEvent.Decided(
+                StopgapPlan.of(node.all(NodeEffect.Decide.class).getFirst().question(), Story.NOON)));
+        assertThat(node.begun()).as("%s", node.effects).isEqualTo("start vip");
+        return node;
     }
 
     static OneNode withGraces() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -159,6 +160,21 @@ public final class Story {
         adopt(fresh(start(node, incarnation, resource)));
         ended(1, 0);
         return this;
+    }
+
+    /** Adopts both halves of a live migration of {@code db} between first incarnations. */
+    public Outcome migrate(String source, String target) {
+        var told = Map.of(Work.Run.SOURCE, source, Work.Run.TARGET, target);
+        BiFunction<String, Task, Work> half = (node, task) -> new Work.Run(n(node), i(1), r("db"), task,
+                Duration.ZERO, Role.STARTED, TIMEOUT, told);
+        return adopt(fresh(half.apply(source, Task.MIGRATE_TO)),
+                fresh(half.apply(target, Task.MIGRATE_FROM), 1));
+    }
+
+    /** Makes the log forget what it knows of the resource, like {@code crm resource refresh}. */
+    public Outcome refresh(String resource) {
+        return apply(new Command.Forget("refresh" + keys++, Command.What.REFRESH, List.of(r(resource)),
+                List.of(), NOON));
     }
 
     /** The status of a node that has joined. */

@@ -1,12 +1,19 @@
 package org.quorate.simulation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.quorate.simulation.ScenarioRunner.Result;
 
-/** Shrinks a failing scenario by removing each trouble that the failure does not need. */
+/** Shrinks a failing scenario by removing each trouble and setting that the failure does not need. */
 final class Minimizer {
 
+    static final int TIMINGS = 20;
+
+    private static final List<UnaryOperator<Scenario>> SIMPLIFICATIONS = List.of(Scenario::withoutDrift,
+            scenario -> scenario.with(GraceSetup.DEFAULT), scenario -> scenario.with(FencingSetup.NONE));
     /** The limit of simulation runs. */
     private static final int MOST_RUNS = 400;
 
@@ -30,7 +37,25 @@ final class Minimizer {
                 }
             }
         }
-        return shorter(best);
+        return shorter(plainer(best));
+    }
+
+    private Result plainer(Result failing) {
+        var best = failing;
+        for (var simplification : SIMPLIFICATIONS) {
+            var tried = tried(simplification.apply(best.scenario()));
+            if (tried.broken().equals(failing.broken())) {
+                best = tried;
+            }
+        }
+        return best;
+    }
+
+    /** In how many of {@link #TIMINGS} runs with other delays and dice the same invariant breaks. */
+    long repeats(Result failing) {
+        return LongStream.rangeClosed(1, TIMINGS)
+                .mapToObj(seed -> run.apply(failing.scenario().timedBy(seed)))
+                .filter(result -> result.broken().equals(failing.broken())).count();
     }
 
     private Result shorter(Result best) {

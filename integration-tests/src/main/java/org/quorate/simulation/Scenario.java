@@ -2,10 +2,12 @@ package org.quorate.simulation;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ConfigurationEdit;
 
@@ -167,5 +169,30 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
         var fewer = new ArrayList<>(troubles);
         fewer.remove(index);
         return with(fewer);
+    }
+
+    Scenario withoutDrift() {
+        var exact = new TreeMap<>(ppm);
+        exact.replaceAll((_, _) -> 0L);
+        return new Scenario(seed, shape, cib, exact, chaos, graces, troubles, power);
+    }
+
+    /** The same story, with other random choices during the run. */
+    Scenario timedBy(long other) {
+        return new Scenario(other, shape, cib, ppm, chaos, graces, troubles, power);
+    }
+
+    /** The set-up as far as it is not the plainest, and then the troubles in their order. */
+    List<String> story() {
+        var lines = new ArrayList<>(List.of(shape.word() + " nodes run " + cib));
+        if (!equals(withoutDrift())) {
+            lines.add("their clocks drift by " + ppm + " ppm");
+        }
+        Stream.of(graces, power)
+                .filter(setUp -> !setUp.equals(GraceSetup.DEFAULT) && !setUp.equals(FencingSetup.NONE))
+                .forEach(setUp -> lines.add(setUp.toString()));
+        troubles.stream().sorted(Comparator.comparingLong(Trouble::at))
+                .forEach(trouble -> lines.add(trouble.toString()));
+        return lines;
     }
 }

@@ -105,13 +105,16 @@ public final class Search {
     }
 
     private void tell(long seed, Result failure) {
-        var least = new Minimizer(scenario -> run(scenario, Trace.Reader.NOBODY))
-                .minimize(failure);
+        var minimizer = new Minimizer(scenario -> run(scenario, Trace.Reader.NOBODY));
+        var least = minimizer.minimize(failure);
         out.println("\n== seed " + seed + ": " + failure.violation().orElseThrow().getMessage());
         out.println("replay: ./verify --replay " + seed + " --nodes " + failure.scenario().shape().word()
                 + (options.isMigrating(seed) ? " --migrating 1" : ""));
         out.println("least: " + least.scenario().troubles().size() + " of "
                 + failure.scenario().troubles().size() + " troubles");
+        least.scenario().story().forEach(line -> out.println("story: " + line));
+        out.println(
+                "it fails in " + minimizer.repeats(least) + " of " + Minimizer.TIMINGS + " other timings");
         run(least.scenario(), Trace.Reader.SOMEBODY).trace().forEach(out::println);
     }
 }

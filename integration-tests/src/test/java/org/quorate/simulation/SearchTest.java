@@ -51,6 +51,9 @@ class SearchTest {
         int left = Integer.parseInt(least.group(1));
         assertThat(left).isLessThan(Integer.parseInt(least.group(2)));
         var story = lines.subList(lines.indexOf(least.group()) + 1, lines.size());
+        assertThat(story).filteredOn(line -> line.startsWith("story: ") && line.contains("[at="))
+                .hasSize(left);
+        assertThat(story).anyMatch(line -> line.matches("it fails in \\d+ of 20 other timings"));
         var invariant = head.orElseThrow().split(": ", 3)[1];
         assertThat(story.getLast()).as("what is left still fails").contains("!!   " + invariant + ": ");
         assertThat(story).as("the story of what is left").hasSizeGreaterThan(50);

@@ -155,4 +155,9 @@ class ElectionTest {
         assertThat(y.passes(499).sent(Z, Message.SilenceAsk.class)).isEmpty();
         assertThat(y.passes(1).sent(Z, Message.SilenceAsk.class)).hasSize(1);
     }
+
+    @Test
+    void aVoterThatCannotWinTakesNoTurn() {
+        assertThat(standsWithin(3000, new LogEnd(2, 7), X)).isEmpty();
+    }
 }

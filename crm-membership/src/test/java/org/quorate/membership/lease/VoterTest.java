@@ -9,8 +9,14 @@ import static org.quorate.membership.lease.Scene.Z;
 import static org.quorate.membership.lease.Scene.owner;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.quorate.membership.Lineage;
+import org.quorate.membership.NodeName;
 import org.quorate.membership.Standing;
+import org.quorate.membership.Standings;
 
 class VoterTest {
 
@@ -161,5 +167,17 @@ class VoterTest {
         assertThat(z.state.book().memberAge(owner(X), z.nanos()))
                 .isEqualTo((z.nowMs - answeredAt) * 1_000_000);
         assertThat(z.state.book().memberAnswers().has(owner(X))).isTrue();
+    }
+
+    /** Nobody else would tell a new voter of the log that has gone on alone. */
+    @Test
+    void aVoterOfALaterEpochGreetsTheOneThatItAwaits() {
+        var awaited = new NodeName("w");
+        var before = Scene.members(6);
+        var scene = Scene.settled(Scene.X).on(new HeartbeatEvent.StandingsApplied(
+                new Standings(6, before.nodes(), before.list(), before.timings(),
+                        new TreeSet<>(Set.of(awaited)), Lineage.NONE.next(7, Map.of()))));
+
+        assertThat(scene.passes(500).sent(awaited, Message.Renew.class)).isNotEmpty();
     }
 }
