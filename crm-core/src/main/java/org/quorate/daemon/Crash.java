@@ -17,7 +17,7 @@ final class Crash {
 
     static void end(Thread thread, Throwable error) {
         LOG.error("quorated exits: internal error in thread {}", thread.getName(), error);
-        Quorated.awaitLog();
+        ProcessLog.flush();
         Runtime.getRuntime().halt(EXIT_STATUS);
     }
 }

@@ -6,9 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.Nullable;
 import org.quorate.daemon.enrolment.Enrol;
 import org.quorate.executor.PlainCheck;
 import org.quorate.membership.LogStartFailed;
@@ -59,12 +57,6 @@ public final class Quorated {
             file again.
             """;
 
-    /** How long an exiting daemon waits for its last log lines to reach a slow disk. */
-    private static final Duration LOG_LIMIT = Duration.ofSeconds(2);
-
-    /** The log file; null until the settings have been read. */
-    private static final AtomicReference<@Nullable LogFile> LOG_FILE = new AtomicReference<>();
-
     private final PrintStream out;
     private final PrintStream err;
 
@@ -74,35 +66,18 @@ public final class Quorated {
     }
 
     public static void main(String[] args) {
-        LogConfiguration.install(Quorated::writeLog);
+        LogConfiguration.install(lines -> ProcessLog.write(lines, System.out));
         Thread.setDefaultUncaughtExceptionHandler(Crash::end);
         var status = new Quorated(System.out, System.err).run(List.of(args));
         System.out.flush();
-        awaitLog();
+        ProcessLog.flush();
         Runtime.getRuntime().halt(status);
-    }
-
-    private static void writeLog(byte[] lines) {
-        var log = LOG_FILE.get();
-        if (log == null) {
-            System.out.writeBytes(lines);
-        } else {
-            log.write(lines, 0, lines.length);
-        }
-    }
-
-    /** Flushes the log, waiting at most {@link #LOG_LIMIT}. */
-    static void awaitLog() {
-        var log = LOG_FILE.get();
-        if (log != null) {
-            log.await(LOG_LIMIT);
-        }
     }
 
     /** Redirects logging to the file named in the settings. */
     private void openLog(Path file) {
         var log = LogFile.open(file, out);
-        LOG_FILE.set(log);
+        ProcessLog.use(log);
         System.setOut(new PrintStream(log, false, StandardCharsets.UTF_8));
         HangUp.handle(() -> {
             log.reopen();

@@ -65,4 +65,8 @@ public final class Durations {
         var seconds = millis / 1000;
         return seconds % 60 != 0 || seconds == 0 ? seconds + "s" : seconds / 60 + "min";
     }
+
+    public static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
 }

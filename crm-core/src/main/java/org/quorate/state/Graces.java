@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-import static org.quorate.state.TakeoverWaits.longer;
+import static org.quorate.model.Durations.longer;
 
 import java.time.Duration;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class Graces {
     public static Duration longest(ClusterState state, NodeName node) {
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
                 .filter(owner -> owner.node().equals(node)).map(owner -> owner.terms().grace())
-                .reduce(beforeFencing(state), TakeoverWaits::longer);
+                .reduce(beforeFencing(state), Durations::longer);
     }
 
     private static boolean isAway(ClusterState state, NodeName node) {

@@ -103,7 +103,7 @@ public final class Owners {
         return known.terms().newest().isPresent() && again.terms().newest().isPresent()
                 ? merged.on(known.terms())
                 : merged.on(known.terms())
-                        .waiting(TakeoverWaits.longer(known.takeoverWait(), again.takeoverWait()));
+                        .waiting(Durations.longer(known.takeoverWait(), again.takeoverWait()));
     }
 
     /**

@@ -1,5 +1,7 @@
 package org.quorate.state;
 
+import static org.quorate.model.Durations.longer;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -105,9 +107,5 @@ final class TakeoverWaits {
                         ? owner.waiting(owner.takeoverWait().plus(more))
                         : owner)
                 .toList()));
-    }
-
-    static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 }

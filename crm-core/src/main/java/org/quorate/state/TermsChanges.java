@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Durations;
 import org.quorate.model.ResourceId;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Presence;
@@ -136,7 +137,7 @@ public final class TermsChanges {
             return owner.on(last.terms()).isolatedBy(isolation);
         }
         var wait = earlier.stream().map(PossibleOwner::takeoverWait).reduce(Duration.ZERO,
-                TakeoverWaits::longer);
+                Durations::longer);
         return owner.on(last.terms().inherited(wait.plus(node.longestHold()), state.position().index()))
                 .isolatedBy(isolation);
     }

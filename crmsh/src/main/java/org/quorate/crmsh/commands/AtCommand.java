@@ -8,7 +8,7 @@ import org.quorate.crmsh.history.PastApi;
 import org.quorate.crmsh.history.TimeWords;
 
 /** {@code crm at TIME COMMAND}: runs a read-only command against the state at an earlier time. */
-record AtCommand(Session session) {
+record AtCommand(Session session, Subshell subshell) {
 
     private static final String USAGE = "<time> status|configure show|resource why [<argument> ...]";
     /** Other commands are refused before they run, because some act without asking the daemon. */
@@ -37,7 +37,7 @@ record AtCommand(Session session) {
         long version = PastQueries.get(session, "cib?at=" + at).whole("version");
         session.screen()
                 .errorLine("as of " + TimeWords.local().text(at) + ", configuration " + version + ":");
-        PastQueries.runThrough(session, cluster -> new PastApi(cluster, "at=" + at), words);
+        subshell.run(cluster -> new PastApi(cluster, "at=" + at), words);
     }
 
     /** Expands an abbreviation to the full name. */

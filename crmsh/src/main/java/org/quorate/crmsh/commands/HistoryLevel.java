@@ -30,7 +30,7 @@ final class HistoryLevel implements Level {
     private final HistoryScope scope;
     private final List<ShellCommand> commands = new ArrayList<>();
 
-    HistoryLevel(Session session) {
+    HistoryLevel(Session session, Subshell subshell) {
         this.session = session;
         scope = new HistoryScope(session);
         commands.addAll(List.of(
@@ -53,7 +53,7 @@ final class HistoryLevel implements Level {
                 new HistorySessions(session, scope).command()));
         commands.addAll(scope.commands());
         commands.addAll(new PastTransitions(session, scope).commands());
-        commands.addAll(new PastInputs(session, scope).commands());
+        commands.addAll(new PastInputs(session, scope, subshell).commands());
     }
 
     @Override

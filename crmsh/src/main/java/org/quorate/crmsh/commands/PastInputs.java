@@ -13,7 +13,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Secrets;
 
 /** The commands of {@code crm history} that show and compare the states in which transitions began. */
-record PastInputs(Session session, HistoryScope scope) {
+record PastInputs(Session session, HistoryScope scope, Subshell subshell) {
 
     List<ShellCommand> commands() {
         return List.of(ShellCommand.of("show", "<pe> [status]", Arity.of(1, 2), this::show).withJson(),
@@ -119,7 +119,7 @@ record PastInputs(Session session, HistoryScope scope) {
 
     private void graph(Arguments words) {
         var moment = words.text(0).equals(HistoryScope.LIVE) ? "" : moment(words.text(0));
-        PastQueries.runThrough(session, cluster -> {
+        subshell.run(cluster -> {
             var source = scope.report().map(Api.class::cast).orElse(cluster);
             return moment.isEmpty() ? source : new PastApi(source, moment);
         }, Stream.concat(Stream.of("configure", "graph"), words.from(1).stream()).toList());

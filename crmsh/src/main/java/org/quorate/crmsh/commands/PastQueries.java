@@ -6,21 +6,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
-import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusView;
 import org.quorate.display.Viewport;
 import org.quorate.language.Printer;
 import org.quorate.language.TextDiff;
-import org.quorate.language.Token;
 import org.quorate.model.Configuration;
 
 /** Shared code of the history commands: calls to the daemon, and parsing of times and numbers. */
@@ -98,12 +95,6 @@ final class PastQueries {
             throw Refusal.usage(option + " needs a value");
         }
         return words.remove();
-    }
-
-    /** Runs a command in a shell of its own, so that it neither sees nor disturbs staged edits. */
-    static void runThrough(Session session, UnaryOperator<Api> view, List<String> words) {
-        var tokens = words.stream().map(word -> new Token(word, 1, 1)).toList();
-        session.api().through(view, () -> new Shell(session).runAtRoot(tokens));
     }
 
     static List<String> diff(Session session, Configuration before, Configuration after) {

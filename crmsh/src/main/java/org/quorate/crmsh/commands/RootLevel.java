@@ -1,13 +1,16 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.crmsh.commands.rehearsal.DrillCommand;
-import org.quorate.crmsh.commands.rehearsal.SurviveCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.crmsh.commands.rehearsal.DrillCommand;
+import org.quorate.crmsh.commands.rehearsal.SurviveCommand;
 import org.quorate.crmsh.demo.Demo;
+import org.quorate.language.Token;
 
 /** The top level of the shell: its own commands, and the table of all other levels. */
 public final class RootLevel implements Level {
@@ -33,7 +36,7 @@ public final class RootLevel implements Level {
                         .withJson(),
                 ShellCommand.of("drill", DrillCommand.USAGE, Arity.atLeast(2),
                         words -> new DrillCommand(session).run(words)).withJson(),
-                new AtCommand(session).command(), new ReportCommand(session).command(),
+                new AtCommand(session, this::runApart).command(), new ReportCommand(session).command(),
                 ShellCommand.of("demo", "[<option> ...]", Arity.ANY, this::demo));
     }
 
@@ -69,7 +72,7 @@ public final class RootLevel implements Level {
             case "cluster" -> new ClusterLevel(session);
             case "corosync" -> new CorosyncLevel(session);
             case "changes" -> new ChangesLevel(session);
-            case "history" -> new HistoryLevel(session);
+            case "history" -> new HistoryLevel(session, this::runApart);
             case "import" -> new ImportLevel(session);
             case "maintenance" -> new MaintenanceLevel(session);
             case "node" -> new NodeLevel(session);
@@ -96,5 +99,10 @@ public final class RootLevel implements Level {
             throw Refusal
                     .alreadyPrinted(code == ExitStatus.USAGE.code() ? ExitStatus.USAGE : ExitStatus.REFUSED);
         }
+    }
+
+    private void runApart(UnaryOperator<Api> view, List<String> words) {
+        var tokens = words.stream().map(word -> new Token(word, 1, 1)).toList();
+        session.api().through(view, () -> new Shell(session).runAtRoot(tokens));
     }
 }
