@@ -31,7 +31,7 @@ public final class AgentXml implements Xml {
     }
 
     /** As a {@link org.quorate.access.Selector}. */
-    static Optional<List<List<Integer>>> selected(Element root, String xpath) {
+    public static Optional<List<List<Integer>>> selected(Element root, String xpath) {
         try {
             return Optional.of(CibXPath.select(root, xpath));
         } catch (CodecException e) {

@@ -65,7 +65,7 @@ public final class ApiServer implements AutoCloseable {
         return start(settings, control, InstantSource.system());
     }
 
-    static ApiServer start(ApiSettings settings, ClusterControl control, InstantSource clock)
+    public static ApiServer start(ApiSettings settings, ClusterControl control, InstantSource clock)
             throws IOException {
         var listening = ApiSocket.bind(settings.socket(), settings.group());
         var server = new ApiServer(settings, listening, Routes.of(control, clock));

@@ -11,10 +11,10 @@ import java.time.Duration;
  *        longest idle, or gets 503. Root and the daemon's user have that many, and so have all others
  * @param idle the timeout for a client that sends or reads nothing
  */
-record ApiSettings(Path socket, String group, int connections, Duration idle) {
+public record ApiSettings(Path socket, String group, int connections, Duration idle) {
 
-    static final int CONNECTIONS = 64;
+    public static final int CONNECTIONS = 64;
     /** So many times more calls may wait. */
     static final int WAITS_PER_CONNECTION = 2;
-    static final Duration IDLE = Duration.ofSeconds(60);
+    public static final Duration IDLE = Duration.ofSeconds(60);
 }

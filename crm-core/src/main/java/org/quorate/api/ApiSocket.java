@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Creates the socket file with its folder and permissions, and removes a stale one. */
-final class ApiSocket {
+public final class ApiSocket {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiSocket.class);
     private static final int BACKLOG = 64;
@@ -29,7 +29,7 @@ final class ApiSocket {
     private ApiSocket() {}
 
     /** Binds under a temporary name first, so the socket never appears with the wrong permissions. */
-    static ServerSocketChannel bind(Path socket, String group) throws IOException {
+    public static ServerSocketChannel bind(Path socket, String group) throws IOException {
         var fresh = socket.resolveSibling(socket.getFileName() + ".new");
         if (fresh.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8).length > LONGEST_PATH) {
             throw new IOException("the path of the API socket is too long: " + socket + " (at most "
@@ -93,7 +93,7 @@ final class ApiSocket {
         }
     }
 
-    static void unbind(ServerSocketChannel channel, Path socket) {
+    public static void unbind(ServerSocketChannel channel, Path socket) {
         try {
             Files.deleteIfExists(socket);
             channel.close();

@@ -6,17 +6,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records who did what the log does not hear of, in this node's history and log file. */
-final class Audit {
+public final class Audit {
 
     private static final Logger LOG = LoggerFactory.getLogger(Audit.class);
 
     private Audit() {}
 
-    static String author(ClusterView control, Caller caller) {
+    public static String author(ClusterView control, Caller caller) {
         return caller.user() + " on " + control.view().node();
     }
 
-    static void record(ClusterControl control, Call call, String what) {
+    public static void record(ClusterControl control, Call call, String what) {
         var event = HistoryEvent
                 .of(control.state().position().index(), Instant.now(), HistoryEvent.Kind.REQUEST,
                         what + ", by " + author(control, call.caller()))

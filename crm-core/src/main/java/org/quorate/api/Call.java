@@ -11,10 +11,10 @@ import org.quorate.model.Durations;
 import org.quorate.model.Suggestion;
 
 /** A request from an authorised caller. */
-record Call(Caller caller, HttpRequest request) {
+public record Call(Caller caller, HttpRequest request) {
 
     /** The longest that a call may wait. */
-    static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+    public static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
     private static final int LONGEST_KEY = 128;
 
@@ -23,7 +23,7 @@ record Call(Caller caller, HttpRequest request) {
 
     /** Something to wait for. */
     @FunctionalInterface
-    interface Awaited {
+    public interface Awaited {
 
         boolean comesWithin(Duration limit) throws InterruptedException;
     }
@@ -32,7 +32,7 @@ record Call(Caller caller, HttpRequest request) {
      * Waits on behalf of the caller; false if the limit expires first. Throws {@link CallRefusal} if too many
      * calls wait, or once the caller has hung up. So a call must have made its changes before.
      */
-    boolean await(Awaited awaited, Duration limit) throws InterruptedException {
+    public boolean await(Awaited awaited, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         if (awaited.comesWithin(Duration.ZERO)) {
             return true;
@@ -59,7 +59,7 @@ record Call(Caller caller, HttpRequest request) {
     }
 
     /** Parses the body as a JSON object. An empty body counts as an empty object. */
-    JsonAt body(String... known) {
+    public JsonAt body(String... known) {
         var bytes = request.body();
         var body = JsonAt.root(bytes.length == 0 ? Json.nothing() : Json.read(bytes));
         body.object();
@@ -67,7 +67,7 @@ record Call(Caller caller, HttpRequest request) {
     }
 
     /** The caller's idempotency key, or a generated one. */
-    static String key(JsonAt body) {
+    public static String key(JsonAt body) {
         var key = body.text("key", "");
         if (key.length() > LONGEST_KEY) {
             throw new CodecException("is longer than " + LONGEST_KEY + " characters", "key");
@@ -76,12 +76,12 @@ record Call(Caller caller, HttpRequest request) {
     }
 
     /** Reads a timeout from the body. */
-    static Duration wait(JsonAt body, String field, Duration otherwise) {
+    public static Duration wait(JsonAt body, String field, Duration otherwise) {
         return body.maybe(field).map(text -> checked(field, text.duration())).orElse(otherwise);
     }
 
     /** Reads a timeout from the query. */
-    Duration limit(Duration otherwise) {
+    public Duration limit(Duration otherwise) {
         return query("limit").map(text -> checked("limit", Durations.parse(text)
                 .orElseThrow(() -> new CodecException("should be a duration such as 30s", "limit"))))
                 .orElse(otherwise);
@@ -94,16 +94,16 @@ record Call(Caller caller, HttpRequest request) {
         return limit;
     }
 
-    Optional<String> query(String name) {
+    public Optional<String> query(String name) {
         return queries(name).stream().findFirst();
     }
 
-    List<String> queries(String name) {
+    public List<String> queries(String name) {
         return request.query().getOrDefault(name, List.of());
     }
 
     /** Refuses unknown query parameters. */
-    void onlyQuery(String... known) {
+    public void onlyQuery(String... known) {
         for (var name : request.query().keySet()) {
             if (!List.of(known).contains(name)) {
                 throw new CodecException("there is no such query parameter"

@@ -4,22 +4,22 @@ import java.util.List;
 import org.quorate.model.Problem;
 
 /** Ends a call with an error reply. Never thrown out of this package. */
-final class CallRefusal extends RuntimeException {
+public final class CallRefusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final transient Reply reply;
 
-    CallRefusal(int status, List<Problem> problems) {
+    public CallRefusal(int status, List<Problem> problems) {
         super(problems.toString(), null, false, false);
         reply = new Reply(status, Reply.problems(problems));
     }
 
-    CallRefusal(int status, String path, String message) {
+    public CallRefusal(int status, String path, String message) {
         this(status, List.of(new Problem(path, message)));
     }
 
-    Reply reply() {
+    public Reply reply() {
         return reply;
     }
 }

@@ -9,19 +9,19 @@ import org.quorate.state.Access.Right;
  *
  * @param user a user of this machine, or {@code token:NAME}
  */
-record Caller(String user, Rights rights) {
+public record Caller(String user, Rights rights) {
 
-    boolean has(Right right) {
+    public boolean has(Right right) {
         return rights.right().includes(right);
     }
 
     /** The refusal of something that the caller may not do. */
-    CallRefusal refusal(String why) {
+    public CallRefusal refusal(String why) {
         return new CallRefusal(Reply.FORBIDDEN, "",
                 (user.startsWith(Tokens.USER) ? "" : "user ") + user + " " + why + "; see docs/access.md");
     }
 
-    void require(Right right) {
+    public void require(Right right) {
         if (!has(right)) {
             throw refusal(has(Right.READ)
                     ? "has the right " + EnumWords.word(rights.right()) + ", and this needs "

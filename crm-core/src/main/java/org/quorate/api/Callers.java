@@ -15,7 +15,7 @@ import org.quorate.state.Access.Right;
 import org.quorate.state.ClusterState;
 
 /** Identifies callers by the peer credentials of their connections (SO_PEERCRED, unix(7)). */
-final class Callers {
+public final class Callers {
 
     private static final Path GROUPS = Path.of("/etc/group");
 
@@ -23,18 +23,18 @@ final class Callers {
     private final String self;
     private final Path groups;
 
-    Callers(String group) {
+    public Callers(String group) {
         this(group, System.getProperty("user.name"), GROUPS);
     }
 
-    Callers(String group, String self, Path groups) {
+    public Callers(String group, String self, Path groups) {
         this.group = group;
         this.self = self;
         this.groups = groups;
     }
 
     /** Describes the users who may call, for error messages. */
-    String allowed() {
+    public String allowed() {
         return "root" + (self.equals("root") ? "" : ", " + self) + " and members of group " + group;
     }
 
@@ -43,10 +43,10 @@ final class Callers {
      *
      * @param isTrusted whether ACLs do not apply to it
      */
-    record Peer(String user, Set<String> groups, boolean isTrusted) {
+    public record Peer(String user, Set<String> groups, boolean isTrusted) {
 
         /** Its rights follow the configuration, also within a connection. */
-        Caller caller(ClusterState state) {
+        public Caller caller(ClusterState state) {
             return new Caller(user, isTrusted || !Acls.areEnforced(state)
                     ? Rights.of(Right.ADMIN)
                     : new Acls(state.configuration(), AgentXml::selected).of(user, groups)
@@ -54,7 +54,7 @@ final class Callers {
         }
     }
 
-    Peer of(SocketChannel channel) {
+    public Peer of(SocketChannel channel) {
         try {
             var peer = channel.getOption(ExtendedSocketOptions.SO_PEERCRED);
             return of(peer.user().getName(), peer.group().getName());
@@ -63,13 +63,13 @@ final class Callers {
         }
     }
 
-    Peer of(String user, String primaryGroup) {
+    public Peer of(String user, String primaryGroup) {
         return user.equals("root") || user.equals("0") || user.equals(self)
                 ? new Peer(user, Set.of(), true)
                 : new Peer(user, groupsOf(user, primaryGroup), false);
     }
 
-    boolean admits(Peer peer) {
+    public boolean admits(Peer peer) {
         return peer.isTrusted() || peer.groups().contains(group);
     }
 

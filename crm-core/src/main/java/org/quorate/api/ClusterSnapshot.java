@@ -32,11 +32,11 @@ import org.quorate.status.Touch;
 import org.quorate.transition.Readiness;
 
 /** The state, the local view and the decision, read together for one API call. */
-record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
+public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
         Optional<NoQuorumView> alone, Touch touch, Instant at) {
 
     /** Reads the view first: its revision must not be newer than the state shown with it. */
-    static ClusterSnapshot of(ClusterView control) {
+    public static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
         var alone = view.quorum().isQuorate() ? Optional.<NoQuorumView>empty() : Optional.of(control.alone());
         var state = alone.map(NoQuorumView::state).orElseGet(control::state);
@@ -53,14 +53,14 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                 && (!node.equals(view.node()) || alone.get().itself() == NoQuorumView.Itself.AS_LAST_KNOWN);
     }
 
-    List<ResourceLine.Place> running(ResourceId primitive) {
+    public List<ResourceLine.Place> running(ResourceId primitive) {
         return Places.of(state, primitive, this::isLastKnown);
     }
 
     /** A problem of a resource that is still running. */
-    record Warning(NodeName node, String why) {}
+    public record Warning(NodeName node, String why) {}
 
-    List<Warning> warnings(ResourceId primitive, List<ResourceLine.Place> running) {
+    public List<Warning> warnings(ResourceId primitive, List<ResourceLine.Place> running) {
         var found = new LinkedHashSet<Warning>();
         for (var place : running) {
             var node = new NodeName(place.node());
@@ -82,27 +82,27 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                         attributes.timeout(primitive, key)));
     }
 
-    boolean isActive(ResourceId primitive, NodeName node) {
+    public boolean isActive(ResourceId primitive, NodeName node) {
         return state.resource(primitive).on(node).activity() instanceof Activity.Active;
     }
 
-    boolean isActiveAnywhere(ResourceId primitive) {
+    public boolean isActiveAnywhere(ResourceId primitive) {
         return state.resource(primitive).nodes().keySet().stream()
                 .anyMatch(node -> isActive(primitive, node));
     }
 
     /** The primitives of a resource. */
-    List<ResourceId> primitives(ResourceId id) {
+    public List<ResourceId> primitives(ResourceId id) {
         return state.configuration().primitivesOf(id);
     }
 
     /** The outermost group or clone that contains the resource, or the resource itself. */
-    ResourceId top(ResourceId id) {
+    public ResourceId top(ResourceId id) {
         return state.configuration().topOf(id);
     }
 
     /** Whether the whole resource serves on the node. A promotable clone must be promoted there. */
-    boolean isAt(ResourceId id, NodeName node) {
+    public boolean isAt(ResourceId id, NodeName node) {
         return Serving.isOn(state, id, node);
     }
 
@@ -118,7 +118,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     }
 
     /** Whether the cluster may start and stop the resource at its current location. */
-    boolean isManaged(ResourceId id) {
+    public boolean isManaged(ResourceId id) {
         boolean resting = isOn(id, "maintenance", "false")
                 || OptionCatalog.isOn(state.configuration(), "maintenance-mode")
                 || running(id).stream()
@@ -126,14 +126,14 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return isOn(id, "is-managed", "true") && !resting;
     }
 
-    static boolean isTrue(String value) {
+    public static boolean isTrue(String value) {
         return OptionKind.isTrue(value);
     }
 
     // ----- nodes
 
     /** All configured nodes and former members, except those that left and no longer vote. */
-    SortedMap<NodeName, List<NodeStatus>> nodes() {
+    public SortedMap<NodeName, List<NodeStatus>> nodes() {
         var all = new TreeMap<NodeName, List<NodeStatus>>();
         state.configuration().nodes().forEach(node -> all.put(node.name(), List.of()));
         state.nodes().forEach((name, status) -> {
@@ -145,17 +145,17 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
         return all;
     }
 
-    SortedMap<String, String> attributes(NodeName node) {
+    public SortedMap<String, String> attributes(NodeName node) {
         return state.configuration().node(node).map(NodeEntry::attributes).map(set -> set.values())
                 .orElse(new TreeMap<>());
     }
 
-    SortedMap<String, String> transientAttributes(NodeName node) {
+    public SortedMap<String, String> transientAttributes(NodeName node) {
         var status = state.nodes().get(node);
         return status == null ? new TreeMap<>() : Attributes.newest(status.attributes());
     }
 
-    boolean nodeIs(NodeName node, String attribute) {
+    public boolean nodeIs(NodeName node, String attribute) {
         return isTrue(transientAttributes(node).getOrDefault(attribute,
                 attributes(node).getOrDefault(attribute, "false")));
     }
@@ -163,7 +163,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     // ----- progress
 
     /** The transition's running and pending actions. Without quorum none are known. */
-    List<Action> open() {
+    public List<Action> open() {
         if (alone.isPresent() || Readiness.isComplete(state.progress())) {
             return List.of();
         }
@@ -172,7 +172,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
                 .toList();
     }
 
-    boolean isSettled() {
+    public boolean isSettled() {
         return view.quorum().isQuorate() && Readiness.isComplete(state.progress())
                 && decision.actionsToCome() == 0 && decision.basedOn() >= state.position().relevant()
                 && TermsChanges.awaited(state).isEmpty()
@@ -184,7 +184,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     /**
      * Looks up a resource. For an unknown name, throws a {@link CallRefusal} that suggests the closest one.
      */
-    ResourceId known(String name) {
+    public ResourceId known(String name) {
         var names = new TreeSet<String>();
         state.configuration().resources().forEach(resource -> names.add(resource.id().value()));
         state.resources().keySet().forEach(id -> names.add(id.value()));
@@ -196,7 +196,7 @@ record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision
     }
 
     /** Looks up a node. For an unknown name, throws a {@link CallRefusal} that suggests the closest one. */
-    NodeName knownNode(String name) {
+    public NodeName knownNode(String name) {
         var names = new TreeSet<String>();
         nodes().keySet().forEach(node -> names.add(node.value()));
         if (!names.contains(name)) {

@@ -7,7 +7,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Suggestion;
 
 /** A cluster condition that a caller can wait for. */
-sealed interface Condition {
+public sealed interface Condition {
 
     List<String> WORDS = List.of("settled", "idle", "quorate", "member", "gone", "running", "stopped");
 

@@ -13,14 +13,14 @@ import org.quorate.model.Problem;
  * Finds control characters in a configuration. They could control a reader's terminal, and XML cannot hold
  * them. A value may have tabs and line feeds, but a name may not.
  */
-final class ControlCharacters {
+public final class ControlCharacters {
 
     private final List<Problem> problems = new ArrayList<>();
 
     private ControlCharacters() {}
 
     /** Finds each value and name with a control character, and its location. */
-    static List<Problem> problems(Configuration configuration) {
+    public static List<Problem> problems(Configuration configuration) {
         var found = new ControlCharacters();
         found.scan(ConfigurationJson.json(configuration), "", "");
         return found.problems;
@@ -30,7 +30,7 @@ final class ControlCharacters {
      * Checks attribute names. Values may have any character: they are escaped for display and returned
      * unchanged.
      */
-    static void refuseInNames(Collection<String> names) {
+    public static void refuseInNames(Collection<String> names) {
         for (var name : names) {
             if (!isPlain(name)) {
                 throw new CallRefusal(Reply.INVALID, "attribute " + Printable.line(name),

@@ -28,7 +28,7 @@ public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId
     }
 
     /** Whether a failure with {@code on-fail=standby} keeps resources off the node. */
-    boolean isStandbyByFailure(NodeName node) {
+    public boolean isStandbyByFailure(NodeName node) {
         return notes.stream().anyMatch(note -> note.kind() == Reason.Kind.NODE_STANDBY
                 && node.value().equals(note.facts().get("node")));
     }

@@ -21,7 +21,7 @@ import org.quorate.state.Graces;
  * Checks graces against DRBD's fence-peer handler, which waits only so long for a silent peer to be fenced or
  * back. The default grace always passes, so that configurations of earlier releases stay valid.
  */
-final class DrbdGraces {
+public final class DrbdGraces {
 
     private static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
     /** The default of {@code --timeout} in crm-fence-peer.sh and crm-fence-peer.9.sh. */
@@ -42,13 +42,13 @@ final class DrbdGraces {
     }
 
     /** The graces that are too long, of a disk or of what must run with it. They share their terms. */
-    static List<Problem> problems(Configuration configuration) {
+    public static List<Problem> problems(Configuration configuration) {
         var check = new DrbdGraces(configuration);
         return check.tooLong(check.withDisks());
     }
 
     /** Other graces that are too long. They delay the fencing of a node only while they run there. */
-    static List<Problem> warnings(Configuration configuration) {
+    public static List<Problem> warnings(Configuration configuration) {
         var check = new DrbdGraces(configuration);
         if (check.disks.isEmpty() || check.devices.isEmpty()) {
             return List.of();

@@ -14,7 +14,7 @@ import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus.Isolation;
 
 /** What status and commit say of graces, and of resources that have escaped their guardian. */
-final class GraceNotes {
+public final class GraceNotes {
 
     private GraceNotes() {}
 
@@ -48,7 +48,7 @@ final class GraceNotes {
     /**
      * The graces of a configuration that have no effect, because the cluster was upgraded and has none yet.
      */
-    static List<Problem> idle(ClusterState state, Configuration configuration) {
+    public static List<Problem> idle(ClusterState state, Configuration configuration) {
         if (state.hasGraces() || Graces.areDue(state)) {
             return List.of();
         }

@@ -12,7 +12,7 @@ import java.nio.channels.SocketChannel;
  * Finds out whether a caller has closed its connection, without taking bytes of its next request. Nobody else
  * may read or write meanwhile.
  */
-final class HangUps {
+public final class HangUps {
 
     private static final int GLANCE_MS = 1;
 
@@ -22,7 +22,7 @@ final class HangUps {
      * A caller that has only ended its sending still reads the reply, so the end of input says nothing. On a
      * connected channel, OP_CONNECT is ready only for POLLHUP and POLLERR, which mean both directions.
      */
-    static boolean onUnixSocket(SocketChannel channel) {
+    public static boolean onUnixSocket(SocketChannel channel) {
         try {
             try (var selector = Selector.open()) {
                 channel.configureBlocking(false).register(selector, SelectionKey.OP_CONNECT);

@@ -25,7 +25,7 @@ import org.quorate.state.Owners;
  * Finds resources that killing does not stop and that have no other protection. After their node is lost, the
  * cluster cannot know that they have stopped.
  */
-final class Hazards {
+public final class Hazards {
 
     static final String FORCE = "; or take the risk with: crm --force configure ...";
 
@@ -40,7 +40,7 @@ final class Hazards {
     }
 
     /** The resources that write to shared data. They are accepted only with force. */
-    static List<Problem> grave(ClusterState state, Configuration configuration) {
+    public static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
         var unguarded = hazards.hasDevice(Primitive::isFenceDevice)
                 ? List.<Problem>of()
@@ -62,7 +62,7 @@ final class Hazards {
      * The other resources. They stay down until an operator confirms that the node is off. Shared data is
      * among them if its device proves nothing, because earlier releases accept such a configuration.
      */
-    static List<Problem> others(ClusterState state, Configuration configuration) {
+    public static List<Problem> others(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
         var started = hazards.of(Claim.START, "; or set isolation=kill, if killing its processes is enough");
         var promoted = hazards.hasDevice(Primitive::isFenceDevice)

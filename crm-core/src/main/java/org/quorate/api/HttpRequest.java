@@ -11,12 +11,12 @@ import java.util.TreeMap;
  *
  * @param token from {@code Authorization: Bearer}; or empty
  */
-@SuppressWarnings("ArrayRecordComponent") // the body is read once and never compared
+public @SuppressWarnings("ArrayRecordComponent") // the body is read once and never compared
 record HttpRequest(String method, String path, TreeMap<String, List<String>> query, byte[] body,
         String token, Patience patience) {
 
     /** Splits {@code /v1/why?resource=web}; throws IllegalArgumentException for a bad escape. */
-    static HttpRequest of(String method, String written, byte[] body, String token) {
+    public static HttpRequest of(String method, String written, byte[] body, String token) {
         // A request may name the scheme and the host too (RFC 9112, 3.2.2).
         var target = written.replaceFirst("^https?://[^/]*", "");
         int mark = target.indexOf('?');
@@ -35,7 +35,7 @@ record HttpRequest(String method, String path, TreeMap<String, List<String>> que
     }
 
     /** The same request, from a caller that may hang up. */
-    HttpRequest with(Patience limited) {
+    public HttpRequest with(Patience limited) {
         return new HttpRequest(method, path, query, body, token, limited);
     }
 

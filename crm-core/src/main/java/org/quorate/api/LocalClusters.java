@@ -13,7 +13,7 @@ import org.quorate.state.Owners;
 import org.quorate.state.Voters;
 
 /** Gives Pacemaker's commands their view of the cluster. */
-final class LocalClusters {
+public final class LocalClusters {
 
     private LocalClusters() {}
 
@@ -25,7 +25,7 @@ final class LocalClusters {
     }
 
     /** The state as the status shows it. Without quorum it lacks what this node has released. */
-    static ClusterState shown(ClusterView source) {
+    public static ClusterState shown(ClusterView source) {
         return source.view().quorum().isQuorate() ? source.state() : source.alone().state();
     }
 

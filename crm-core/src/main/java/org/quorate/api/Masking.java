@@ -11,21 +11,21 @@ import org.quorate.state.VersionedConfiguration;
 import org.quorate.status.ClusterStatus;
 
 /** Hides passwords from callers below {@code admin}. Thread-safe. */
-final class Masking {
+public final class Masking {
 
     private Masking() {}
 
-    static Reply of(Reply reply) {
+    public static Reply of(Reply reply) {
         return new Reply(reply.status(), (Json.Obj) new Redaction(_ -> false).of(reply.body()));
     }
 
     /** For a page, in which a secret could be cut off or wrapped, and then not be recognized. */
-    static ClusterStatus of(ClusterStatus status) {
+    public static ClusterStatus of(ClusterStatus status) {
         return StatusJson.status(JsonAt.root(new Redaction(_ -> false).of(StatusJson.json(status))));
     }
 
     /** For Pacemaker's commands, which could otherwise search the values. */
-    static ClusterState of(ClusterState state) {
+    public static ClusterState of(ClusterState state) {
         var cib = state.cib();
         var masked = ConfigurationJson.configuration(
                 JsonAt.root(new Redaction(_ -> false).of(ConfigurationJson.json(cib.current()))));

@@ -17,7 +17,7 @@ import org.quorate.status.Outlook;
 import org.slf4j.LoggerFactory;
 
 /** Rehearses one more loss when a verdict is asked for, and keeps the result for the next. Thread-safe. */
-final class Outlooks {
+public final class Outlooks {
 
     /** With more resources the rehearsals would delay the caller, so it gets the result of the last ones. */
     private static final int MOST_AT_A_GLANCE = 50;
@@ -31,12 +31,12 @@ final class Outlooks {
 
     private record Rehearsed(long index, List<NodeName> members, String sentence, List<String> exposed) {}
 
-    Outlooks(ClusterControl control) {
+    public Outlooks(ClusterControl control) {
         this.control = control;
     }
 
     /** A busy cluster keeps its last warnings, unless its members have changed. */
-    Outlook of(ClusterStatus status) {
+    public Outlook of(ClusterStatus status) {
         var state = control.state();
         boolean isSettled = status.transition().isSettled();
         if (isSettled && state.position().index() != last.index()

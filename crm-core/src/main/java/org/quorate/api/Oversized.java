@@ -16,7 +16,7 @@ import org.quorate.model.Problem;
 import org.quorate.state.ClusterState;
 
 /** Finds input that exceeds the {@link Limits}. */
-final class Oversized {
+public final class Oversized {
 
     private static final int SHOWN = 60;
     private static final Set<String> JUNCTIONS = Set.of("and", "or");
@@ -26,7 +26,7 @@ final class Oversized {
     private Oversized() {}
 
     /** A configuration that is too large already may still be changed, as long as it does not grow. */
-    static List<Problem> counts(Configuration before, Configuration after) {
+    public static List<Problem> counts(Configuration before, Configuration after) {
         var found = new Oversized();
         found.count("resources", before.resources().size(), after.resources().size(), Limits.RESOURCES);
         found.count("constraints", before.constraints().size(), after.constraints().size(),
@@ -40,7 +40,7 @@ final class Oversized {
         }
     }
 
-    static List<Problem> values(Configuration configuration) {
+    public static List<Problem> values(Configuration configuration) {
         var found = new Oversized();
         found.object(ConfigurationJson.json(configuration));
         return found.problems;
@@ -98,7 +98,7 @@ final class Oversized {
     }
 
     /** Refuses transient attributes that are too long. Removing one always works. */
-    static void refuseAttributes(ClusterState state, NodeName node, Map<String, String> values) {
+    public static void refuseAttributes(ClusterState state, NodeName node, Map<String, String> values) {
         var found = new Oversized();
         var all = new TreeMap<String, String>();
         Optional.ofNullable(state.nodes().get(node)).ifPresent(status -> all.putAll(status.attributes()));

@@ -32,18 +32,18 @@ import org.quorate.state.Voters;
  *
  * @param voters those of the log, or of the settings
  */
-record PairChecks(ClusterState state, Voters voters) {
+public record PairChecks(ClusterState state, Voters voters) {
 
     /** At most this many resources are named in a line. */
     private static final int MOST_NAMED = 4;
 
-    static PairChecks of(ClusterControl control) {
+    public static PairChecks of(ClusterControl control) {
         var state = control.state();
         return new PairChecks(state, state.voters().or(control.votersAtSetUp(), Instant.EPOCH));
     }
 
     /** What goes on when one node of two dies, if the change has altered that. */
-    List<String> notes(Configuration before, Configuration after) {
+    public List<String> notes(Configuration before, Configuration after) {
         return abilities(after).filter(line -> !abilities(before).equals(Optional.of(line))).stream()
                 .toList();
     }
@@ -68,7 +68,7 @@ record PairChecks(ClusterState state, Voters voters) {
     }
 
     /** The at-most-one resources that would not fail over, and the observers that cannot tell anything. */
-    List<Problem> warnings(Configuration configuration) {
+    public List<Problem> warnings(Configuration configuration) {
         var warnings = new ArrayList<Problem>();
         var exclusive = Pairs.areTwoDataNodes(voters) ? exclusive(configuration) : "";
         if (!exclusive.isEmpty()) {
@@ -87,7 +87,7 @@ record PairChecks(ClusterState state, Voters voters) {
     }
 
     /** An observer is a check that runs on every node, and whose attribute is 1 while it passes. */
-    static List<Problem> problems(Configuration configuration) {
+    public static List<Problem> problems(Configuration configuration) {
         return Observers.of(configuration).stream()
                 .filter(one -> !one.agent().equals(CheckSettings.AGENT)
                         || configuration.cloneOf(one.id()).isEmpty()
@@ -101,7 +101,7 @@ record PairChecks(ClusterState state, Voters voters) {
     }
 
     /** The resources that stop being at-least-one. A node that lacks the change would still start them. */
-    List<ResourceId> narrowed(Configuration before, Configuration after) {
+    public List<ResourceId> narrowed(Configuration before, Configuration after) {
         return !state.hasGraces() || Stopgaps.dataNodes(state).size() != 2
                 ? List.of()
                 : after.primitives().stream().map(Resource::id)
@@ -111,7 +111,7 @@ record PairChecks(ClusterState state, Voters voters) {
     }
 
     /** Refuses to narrow a resource while a data node is away. */
-    List<Problem> absentees(Configuration before, Configuration after) {
+    public List<Problem> absentees(Configuration before, Configuration after) {
         var away = Stopgaps.dataNodes(state).stream()
                 .filter(node -> Optional.ofNullable(state.nodes().get(node))
                         .filter(status -> status.presence() == NodeStatus.Presence.MEMBER).isEmpty())

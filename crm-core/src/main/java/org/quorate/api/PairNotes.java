@@ -15,7 +15,7 @@ import org.quorate.state.Pairs;
 import org.quorate.state.Stopgaps;
 
 /** What status says of a node without a majority, and of two machines. */
-final class PairNotes {
+public final class PairNotes {
 
     /** After this long without a majority, status names the way out. */
     private static final Duration LASTING = Duration.ofSeconds(5);
@@ -52,7 +52,7 @@ final class PairNotes {
         return notes;
     }
 
-    static String wayBack(NodeName node, int number) {
+    public static String wayBack(NodeName node, int number) {
         return node
                 + " must not start with its old state; before its daemon starts, type there: quorated rejoin "
                 + "--number " + number;
@@ -84,7 +84,7 @@ final class PairNotes {
         return notes;
     }
 
-    static String names(Collection<?> names) {
+    public static String names(Collection<?> names) {
         return names.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 }

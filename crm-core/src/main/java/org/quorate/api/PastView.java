@@ -19,7 +19,8 @@ import org.quorate.state.Reason;
  * The cluster at an earlier time. The decision and its reasons are computed again from the recorded state.
  * Leases and heartbeats are not recorded: the view is that of the majority that agreed on the state.
  */
-record PastView(ClusterView present, PastState past, Instant at, List<String> notes) implements ClusterView {
+public record PastView(ClusterView present, PastState past, Instant at,
+        List<String> notes) implements ClusterView {
 
     @Override
     public LocalView view() {

@@ -2,7 +2,7 @@ package org.quorate.api;
 
 /** What a call that is about to wait asks of its connection. Only the thread of that call uses it. */
 @FunctionalInterface
-interface Patience {
+public interface Patience {
 
     /** Whether the caller has closed the connection, so that nobody would read the reply. */
     boolean hasHungUp();

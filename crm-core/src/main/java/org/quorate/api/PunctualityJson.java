@@ -14,7 +14,7 @@ import org.quorate.model.EnumWords;
 import org.quorate.status.GuardianTiming;
 
 /** The daemon's timing figures as JSON, and advice on how to improve them. */
-final class PunctualityJson {
+public final class PunctualityJson {
 
     /** The RLIMIT_RTPRIO that heartbeats need (docs/design/daemon.md). */
     private static final int NEEDED_RTPRIO = 2;
@@ -22,7 +22,7 @@ final class PunctualityJson {
     private PunctualityJson() {}
 
     /** Writes the times in whole milliseconds, which is their precision. */
-    static Json.Fields of(Punctuality punctuality) {
+    public static Json.Fields of(Punctuality punctuality) {
         var heartbeats = punctuality.heartbeats();
         return Reply.fields()
                 .put("heartbeatPriority", EnumWords.word(heartbeats.urgency()))
@@ -39,7 +39,7 @@ final class PunctualityJson {
                 .put("leaderChanges", heartbeats.leaderChanges());
     }
 
-    static Json of(GuardianTiming guardian, Timings inForce) {
+    public static Json of(GuardianTiming guardian, Timings inForce) {
         var fields = object().put("priority", EnumWords.word(guardian.priority()))
                 .put("lockedInMemory", guardian.isLockedInMemory()).put("takes", millis(guardian.takes()));
         guardian.worstMargin(inForce).ifPresent(margin -> fields.put("worstMargin", millis(margin)));

@@ -6,31 +6,31 @@ import org.quorate.codec.Json;
 import org.quorate.model.Problem;
 
 /** An answer: the HTTP status and the body. */
-record Reply(int status, Json.Obj body) {
+public record Reply(int status, Json.Obj body) {
 
-    static final int OK = 200;
-    static final int MALFORMED = 400;
-    static final int UNAUTHORIZED = 401;
-    static final int FORBIDDEN = 403;
-    static final int NOT_FOUND = 404;
-    static final int WRONG_METHOD = 405;
-    static final int CONFLICT = 409;
+    public static final int OK = 200;
+    public static final int MALFORMED = 400;
+    public static final int UNAUTHORIZED = 401;
+    public static final int FORBIDDEN = 403;
+    public static final int NOT_FOUND = 404;
+    public static final int WRONG_METHOD = 405;
+    public static final int CONFLICT = 409;
     static final int TOO_LARGE = 413;
-    static final int INVALID = 422;
-    static final int FAULT = 500;
-    static final int UNAVAILABLE = 503;
-    static final int UNSURE = 504;
+    public static final int INVALID = 422;
+    public static final int FAULT = 500;
+    public static final int UNAVAILABLE = 503;
+    public static final int UNSURE = 504;
 
     /** A new reply body that has the API version. */
-    static Json.Fields fields() {
+    public static Json.Fields fields() {
         return Json.object().put("v", 1);
     }
 
-    static Reply ok(Json.Fields fields) {
+    public static Reply ok(Json.Fields fields) {
         return new Reply(OK, fields.done());
     }
 
-    static Reply problem(int status, String path, String message) {
+    public static Reply problem(int status, String path, String message) {
         return new Reply(status, problems(List.of(new Problem(path, message))));
     }
 

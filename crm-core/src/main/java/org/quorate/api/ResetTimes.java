@@ -10,7 +10,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Owners;
 
 /** Checks that watchdogs reset their nodes before other nodes take over, in a cluster without graces. */
-final class ResetTimes {
+public final class ResetTimes {
 
     private ResetTimes() {}
 
@@ -18,7 +18,7 @@ final class ResetTimes {
      * Reports a watchdog that is too slow for failure-detection. It would reset a machine that still holds
      * its lease.
      */
-    static Optional<Problem> problem(ClusterState state, Configuration after) {
+    public static Optional<Problem> problem(ClusterState state, Configuration after) {
         var times = Owners.timings(after);
         return state.nodes().entrySet().stream()
                 .filter(node -> !state.hasGraces() && relies(node.getValue())

@@ -13,13 +13,13 @@ import org.quorate.state.Failures;
 import org.quorate.state.Reason;
 
 /** Summarises a resource: where it runs, whether it should, and what failed. */
-record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason, String> words) {
+public record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason, String> words) {
 
     /**
      * A one-sentence summary. It never reports a resource as healthy if it has failed, or if it should run
      * and does not.
      */
-    String headline(List<ResourceLine.Place> running, DecisionView.Judgement judged) {
+    public String headline(List<ResourceLine.Place> running, DecisionView.Judgement judged) {
         var places = running.stream().map(ResourceLine.Place::node).distinct().toList();
         var wanted = judged.wanted().stream().map(place -> place.node().value()).distinct().toList();
         var is = places.isEmpty() ? id + " runs nowhere" : id + " runs on " + String.join(", ", places);
@@ -41,7 +41,7 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
     /**
      * The current failures, each with its exit code and exit reason. An empty {@code nodes} means all nodes.
      */
-    List<String> failures(Collection<NodeName> nodes) {
+    public List<String> failures(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();
         for (var primitive : snapshot.primitives(id)) {
             snapshot.state().resource(primitive).nodes().forEach((node, known) -> {
@@ -56,7 +56,7 @@ record ResourceStanding(ClusterSnapshot snapshot, ResourceId id, Function<Reason
     }
 
     /** The warnings of running instances. Equal warnings of several nodes appear once. */
-    List<String> warnings(Collection<NodeName> nodes) {
+    public List<String> warnings(Collection<NodeName> nodes) {
         var lines = new ArrayList<String>();
         for (var primitive : snapshot.primitives(id)) {
             var said = new LinkedHashMap<String, List<String>>();

@@ -11,33 +11,33 @@ import java.util.stream.Stream;
  *
  * @param fields further header lines
  */
-@SuppressWarnings("ArrayRecordComponent") // the body is written once and never compared
+public @SuppressWarnings("ArrayRecordComponent") // the body is written once and never compared
 record Response(int status, String type, byte[] body, List<String> fields) {
 
-    static Response text(int status, String line) {
+    public static Response text(int status, String line) {
         return new Response(status, "text/plain; charset=utf-8",
                 (line + "\n").getBytes(StandardCharsets.UTF_8), List.of());
     }
 
-    static Response of(Reply reply) {
+    public static Response of(Reply reply) {
         var json = reply.body().bytes();
         var body = Arrays.copyOf(json, json.length + 1);
         body[json.length] = '\n';
         return new Response(reply.status(), "application/json", body, List.of());
     }
 
-    Response with(List<String> more) {
+    public Response with(List<String> more) {
         return new Response(status, type, body, Stream.concat(fields.stream(), more.stream()).toList());
     }
 
     /** The status line and the header, which ends the connection if the fields say so. */
-    String head() {
+    public String head() {
         return "HTTP/1.1 " + status + " " + Reply.phrase(status) + "\r\nContent-Type: " + type
                 + "\r\nContent-Length: " + body.length + "\r\n"
                 + fields.stream().map(field -> field + "\r\n").collect(Collectors.joining()) + "\r\n";
     }
 
-    Response last() {
+    public Response last() {
         return isLast() ? this : with(List.of("Connection: close"));
     }
 

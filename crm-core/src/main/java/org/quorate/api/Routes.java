@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Maps request paths to their handlers, and to the right that each needs. docs/openapi.json describes them.
  */
-final class Routes {
+public final class Routes {
 
     private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
     private static final String AGENT = "/v1/agents/";
@@ -44,7 +44,7 @@ final class Routes {
         this.control = control;
     }
 
-    static Routes of(ClusterControl control, InstantSource clock) {
+    public static Routes of(ClusterControl control, InstantSource clock) {
         var routes = new Routes(control);
         var waiting = new Waiting(new CommandSubmitter(control), new Watch(control));
         var edits = new EditCalls(control, clock, waiting.submitting());
@@ -129,12 +129,12 @@ final class Routes {
         return Collections.unmodifiableSortedMap(routes);
     }
 
-    Optional<Caller> holder(String token) {
+    public Optional<Caller> holder(String token) {
         return Tokens.holder(control.state(), token);
     }
 
     /** Turns every failure into a reply. */
-    Reply answer(Function<ClusterState, Caller> who, HttpRequest request) {
+    public Reply answer(Function<ClusterState, Caller> who, HttpRequest request) {
         var caller = who.apply(control.state());
         Reply reply;
         try {
@@ -151,7 +151,7 @@ final class Routes {
         return caller.has(Right.ADMIN) ? reply : Masking.of(reply);
     }
 
-    Reply answer(Call call) throws InterruptedException {
+    public Reply answer(Call call) throws InterruptedException {
         var path = call.request().path();
         var route = routes.get(path.startsWith(AGENT) ? AGENT : path);
         if (route == null) {

@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
  * <p>Legal transitions: WAITING (for bytes of the peer) to ANSWERING to WAITING; either to closed. Only a
  * connection that is WAITING can be idle.
  */
-final class ServerConnection implements AutoCloseable {
+public final class ServerConnection implements AutoCloseable {
 
     /** The size limit of a request body, in bytes. */
-    static final int LONGEST_BODY = 4 << 20;
+    public static final int LONGEST_BODY = 4 << 20;
 
     /** The size limit of the request line and headers, in bytes. */
     static final int LONGEST_HEAD = 16 << 10;
@@ -48,7 +48,7 @@ final class ServerConnection implements AutoCloseable {
 
     /** What a port does with its requests. */
     @FunctionalInterface
-    interface Handler {
+    public interface Handler {
 
         Response answer(HttpRequest request);
 
@@ -66,15 +66,19 @@ final class ServerConnection implements AutoCloseable {
         }
     }
 
-    /** @param socket closing it ends a read or write at once */
-    ServerConnection(ReadableByteChannel in, WritableByteChannel out, Closeable socket) {
+    /**
+     * Takes over an accepted connection.
+     *
+     * @param socket closing it ends a read or write at once
+     */
+    public ServerConnection(ReadableByteChannel in, WritableByteChannel out, Closeable socket) {
         this.in = in;
         this.out = out;
         this.socket = socket;
     }
 
     /** Answers one request after another until either side closes. */
-    void serve(Handler handler) {
+    public void serve(Handler handler) {
         try {
             boolean goesOn = true;
             while (goesOn && !last) {
@@ -252,7 +256,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     /** Replies without reading the request, and sends nothing more. */
-    void refuse(Reply reply) {
+    public void refuse(Reply reply) {
         try {
             write(Response.of(reply).last(), "");
             if (socket instanceof SocketChannel channel) {
@@ -264,7 +268,7 @@ final class ServerConnection implements AutoCloseable {
     }
 
     /** Discards the peer's input until it ends, up to {@link #DISCARD_LIMIT}. */
-    void awaitEnd() {
+    public void awaitEnd() {
         try {
             waste(DISCARD_LIMIT);
         } catch (IOException e) {
@@ -283,7 +287,7 @@ final class ServerConnection implements AutoCloseable {
         return Duration.ofNanos(now - waitingSince);
     }
 
-    void closeIfIdle(Duration idle) {
+    public void closeIfIdle(Duration idle) {
         if (isWaiting() && waited(System.nanoTime()).compareTo(idle) > 0) {
             close();
         }
@@ -293,7 +297,7 @@ final class ServerConnection implements AutoCloseable {
      * Closes the connection once the running call has replied, or at the limit. An idle connection closes at
      * once.
      */
-    void endAfterReply(Duration limit) {
+    public void endAfterReply(Duration limit) {
         last = true;
         if (!answering) {
             close();

@@ -37,7 +37,7 @@ public final class StatusMaking {
         resources = new ResourceStatusLines(snapshot, control);
     }
 
-    static Reply reply(ClusterView control, Instant now) {
+    public static Reply reply(ClusterView control, Instant now) {
         return Reply.ok(Reply.fields().putAll(StatusJson.json(of(control, now))));
     }
 

@@ -36,13 +36,13 @@ public final class TcpPort implements AutoCloseable {
 
     /** Serves one connection. */
     @FunctionalInterface
-    interface Visit {
+    public interface Visit {
 
         void serve(Visitor visitor) throws IOException, InterruptedException;
     }
 
     /** An accepted connection. */
-    static final class Visitor {
+    public static final class Visitor {
 
         private final Socket socket;
         private volatile boolean isKnown;
@@ -52,17 +52,21 @@ public final class TcpPort implements AutoCloseable {
             this.socket = socket;
         }
 
-        Socket socket() {
+        public Socket socket() {
             return socket;
         }
 
         /** It has shown a valid token. No stranger can push it out. */
-        void know() {
+        public void know() {
             isKnown = true;
         }
 
-        /** @param over its socket, or one that is layered on it */
-        void serve(Socket over, ServerConnection.Handler handler) throws IOException {
+        /**
+         * Answers the requests of this connection.
+         *
+         * @param over its socket, or one that is layered on it
+         */
+        public void serve(Socket over, ServerConnection.Handler handler) throws IOException {
             var in = new PushbackInputStream(over.getInputStream());
             patience = () -> HangUps.onTcp(socket, in);
             new ServerConnection(Channels.newChannel(in), Channels.newChannel(over.getOutputStream()), socket)
@@ -70,7 +74,7 @@ public final class TcpPort implements AutoCloseable {
         }
 
         /** For its running call. A visitor that was pushed out has hung up too. */
-        Patience patience() {
+        public Patience patience() {
             return patience;
         }
     }
@@ -88,7 +92,7 @@ public final class TcpPort implements AutoCloseable {
      * @param most how many connections may be open
      * @throws IOException with a message for the operator, when the address cannot be bound
      */
-    static TcpPort open(String setting, HostPort address, int most, Visit visit) throws IOException {
+    public static TcpPort open(String setting, HostPort address, int most, Visit visit) throws IOException {
         var listening = new ServerSocket();
         try {
             listening.bind(new InetSocketAddress(address.host(), address.port()), most);

@@ -14,11 +14,11 @@ import org.quorate.rules.DateRules;
 /**
  * Warns of a value that sets of the same score give differently, because Pacemaker would take another one.
  */
-final class TiedSets {
+public final class TiedSets {
 
     private TiedSets() {}
 
-    static List<Problem> warnings(Configuration configuration) {
+    public static List<Problem> warnings(Configuration configuration) {
         var found = new ArrayList<Problem>();
         check("rsc_defaults", configuration.rscDefaults(), found);
         check("op_defaults", configuration.opDefaults(), found);

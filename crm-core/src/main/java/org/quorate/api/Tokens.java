@@ -24,7 +24,7 @@ public final class Tokens {
 
     private Tokens() {}
 
-    static String make(Access.Authority authority) {
+    public static String make(Access.Authority authority) {
         var secret = new byte[BYTES];
         new SecureRandom().nextBytes(secret);
         return "qt_" + HexFormat.of().formatHex(secret) + "."
@@ -37,7 +37,7 @@ public final class Tokens {
         return digest(bytes).substring(0, 2 * BYTES);
     }
 
-    static String digest(String token) {
+    public static String digest(String token) {
         return digest(token.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -50,7 +50,7 @@ public final class Tokens {
     }
 
     /** An {@code acl_target} with the token's name narrows its right. */
-    static Optional<Caller> holder(ClusterState state, String token) {
+    public static Optional<Caller> holder(ClusterState state, String token) {
         var digest = digest(token);
         return state.cib().access().tokens().entrySet().stream()
                 .filter(each -> each.getValue().digest().equals(digest)).findFirst().map(found -> {

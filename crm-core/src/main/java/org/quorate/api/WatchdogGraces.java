@@ -22,7 +22,7 @@ import org.quorate.state.Graces;
  * Checks graces against watchdogs. The guardian feeds a watchdog through any grace. But nobody feeds it while
  * the whole machine stands still, which is what a long grace is usually meant for. Force accepts that risk.
  */
-final class WatchdogGraces {
+public final class WatchdogGraces {
 
     /** A node reports twice its watchdog's timeout plus this ({@code Watchdog.pm}). */
     private static final Duration RESET = Duration.ofMillis(500);
@@ -30,7 +30,7 @@ final class WatchdogGraces {
     private WatchdogGraces() {}
 
     /** Names the longest grace above the default, on the member whose watchdog is the hastiest. */
-    static List<Problem> grave(ClusterState state, Configuration configuration) {
+    public static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hastiest = state.nodes().keySet().stream().filter(node -> timeout(state, node).isPositive())
                 .min(Comparator.comparing(node -> timeout(state, node)));
         if (!state.hasGraces() || hastiest.isEmpty()) {

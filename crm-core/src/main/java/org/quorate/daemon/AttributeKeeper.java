@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Keeps this node's transient attributes at their last reported values, also across incarnations. It
  * compares them with the agreed state and submits the differences, one change at a time.
  */
-final class AttributeKeeper implements AttributePublisher, AutoCloseable {
+public final class AttributeKeeper implements AttributePublisher, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AttributeKeeper.class);
     /** A submission can be lost in a leader change. A repeat is harmless, so the wait is short. */
@@ -45,8 +45,12 @@ final class AttributeKeeper implements AttributePublisher, AutoCloseable {
     /** The log index of the last agreed change. */
     private long agreedAt;
 
-    /** @param log as {@link org.quorate.membership.AgreedLog#submit} */
-    AttributeKeeper(NodeName node, Supplier<ClusterState> state,
+    /**
+     * Keeps this node's attributes in the log.
+     *
+     * @param log as {@link org.quorate.membership.AgreedLog#submit}
+     */
+    public AttributeKeeper(NodeName node, Supplier<ClusterState> state,
             BiFunction<byte[], Duration, CompletionStage<Submission>> log) {
         this.node = node;
         this.state = state;
@@ -66,7 +70,7 @@ final class AttributeKeeper implements AttributePublisher, AutoCloseable {
     }
 
     /** Submits the values that differ from the state. Call it after each state change. */
-    synchronized void update() {
+    public synchronized void update() {
         var now = state.get();
         if (wanted.isEmpty() || isBusy || isClosed || now.position().index() < agreedAt) {
             return;

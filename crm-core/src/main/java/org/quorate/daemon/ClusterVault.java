@@ -20,7 +20,7 @@ import org.quorate.model.Secrets;
  * Seals values with AES-256-GCM and a key derived from the cluster key. The format is base64url of a 12-byte
  * nonce and the ciphertext. Values are padded to whole blocks to hide their length.
  */
-final class ClusterVault implements Vault {
+public final class ClusterVault implements Vault {
 
     private static final String CIPHER = "AES/GCM/NoPadding";
     /** The label for key derivation. Any other use of the cluster key needs its own. */
@@ -34,7 +34,7 @@ final class ClusterVault implements Vault {
     private final Supplier<List<byte[]>> secrets;
     private final SecureRandom random = new SecureRandom();
 
-    ClusterVault(Supplier<List<byte[]>> secrets) {
+    public ClusterVault(Supplier<List<byte[]>> secrets) {
         this.secrets = secrets;
     }
 

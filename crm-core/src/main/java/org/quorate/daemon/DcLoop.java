@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * The thread in which the DC decides. A large decision takes long, and must not delay this node's actions or
  * its lease.
  */
-final class DcLoop implements AutoCloseable {
+public final class DcLoop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DcLoop.class);
     private static final long LONGEST_SLEEP_MS = 86_400_000;
@@ -38,7 +38,7 @@ final class DcLoop implements AutoCloseable {
     private final Supplier<Set<NodeName>> restricted;
     private Leadership ofLog = new Leadership.NoLeader();
 
-    DcLoop(DcState dc, ReplicatedState replicated, LogEffects effects, BootClock clock,
+    public DcLoop(DcState dc, ReplicatedState replicated, LogEffects effects, BootClock clock,
             Supplier<Set<NodeName>> restricted) {
         this.restricted = restricted;
         this.dc = dc;
@@ -50,17 +50,17 @@ final class DcLoop implements AutoCloseable {
                 events -> events.forEach(Runnable::run), () -> step(new DcEvent.Woken())));
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** Queues an event. Thread-safe. */
-    void offer(DcEvent event) {
+    public void offer(DcEvent event) {
         thread.offer(() -> step(event));
     }
 
     /** Passes on who leads the log. Thread-safe. */
-    void follow(Leadership leadership) {
+    public void follow(Leadership leadership) {
         thread.offer(() -> {
             ofLog = leadership;
             reviewOffice();
@@ -75,7 +75,7 @@ final class DcLoop implements AutoCloseable {
     }
 
     /** Makes the thread read the newest state. Thread-safe. */
-    void stateChanged() {
+    public void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(() -> {
                 stateWaits.set(false);

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * Performs the effects of the pure code and reports the results to the loop. Methods run on the loop's
  * thread unless they say otherwise.
  */
-final class Effects {
+public final class Effects {
 
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
 
@@ -66,14 +66,14 @@ final class Effects {
     private final RecentWorst guardUsed;
 
     /** The components that perform the effects. */
-    record Parts(Membership membership, LocalExecutor executor, Guardian guardian,
+    public record Parts(Membership membership, LocalExecutor executor, Guardian guardian,
             Isolator isolator, Endings endings,
             JoinGate admission, Inbox inbox) {}
 
     /** A running action. A fence action has no agent call. */
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
 
-    Effects(NodeName self, ReplicatedState replicated, Parts parts) {
+    public Effects(NodeName self, ReplicatedState replicated, Parts parts) {
         log = new LogEffects(self, parts.membership(), parts.admission(), parts.inbox(), outputs);
         this.self = self;
         this.replicated = replicated;
@@ -82,7 +82,7 @@ final class Effects {
     }
 
     /** The effects on the replicated log, which the DC's thread uses too. */
-    LogEffects log() {
+    public LogEffects log() {
         return log;
     }
 
@@ -91,7 +91,7 @@ final class Effects {
     }
 
     /** Completes with the reason when the daemon is to end. */
-    CompletableFuture<String> ended() {
+    public CompletableFuture<String> ended() {
         return ended;
     }
 
@@ -106,7 +106,7 @@ final class Effects {
     }
 
     /** The reason why the daemon failed; empty after a requested shutdown. */
-    String failure() {
+    public String failure() {
         return failure.get();
     }
 
@@ -205,7 +205,7 @@ final class Effects {
      * The least time left until the guardian's deadline at an extension in the last minute; zero if there was
      * none. Thread-safe.
      */
-    Duration guardLeft() {
+    public Duration guardLeft() {
         long used = guardUsed.of(parts.membership().clock().nanos());
         return used == 0 ? Duration.ZERO : Duration.ofNanos(Math.max(0, LONGEST_GUARD - used));
     }
@@ -243,7 +243,7 @@ final class Effects {
     }
 
     /** Handles the result of an agent. Thread-safe. */
-    void agentEnded(AgentResult result) {
+    public void agentEnded(AgentResult result) {
         var running = actions.remove(result.ticket());
         if (running == null) {
             parts.isolator().stopEnded(result);
@@ -263,7 +263,7 @@ final class Effects {
         output.forEach(line -> LOG.warn("{} of {} said: {}", call.action().word(), call.resource(), line));
     }
 
-    void monitorEnded(AgentResult result) {
+    public void monitorEnded(AgentResult result) {
         var monitor = monitors.get(result.ticket());
         if (monitor != null) {
             recordOutput(EntryNotes.key(monitor.resource()), monitor,
@@ -274,7 +274,7 @@ final class Effects {
                         result.endedAt().minus(result.startedAt())));
     }
 
-    void fenced(long ticket, FenceOutcome outcome) {
+    public void fenced(long ticket, FenceOutcome outcome) {
         Optional.ofNullable(shots.remove(ticket)).ifPresent(shooter -> shooter.accept(outcome));
         var running = actions.remove(ticket);
         if (running == null) {
@@ -287,7 +287,7 @@ final class Effects {
         parts.inbox().accept(new NodeEvent.ActionEnded(running.action(), outcome.toAgentOutcome(), took));
     }
 
-    void takeoverCleared(long question) {
+    public void takeoverCleared(long question) {
         var action = questions.remove(question);
         if (action != null) {
             parts.inbox().accept(new NodeEvent.TakeoverCleared(action, question));

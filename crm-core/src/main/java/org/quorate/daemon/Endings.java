@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds out whether the running resources would end by the deadlines of their holds. Thread-safe. */
-final class Endings {
+public final class Endings {
 
     private static final Logger LOG = LoggerFactory.getLogger(Endings.class);
 
@@ -31,7 +31,8 @@ final class Endings {
     /** The resources that a monitor has reported, while their holds still have a deadline. */
     private final Set<ResourceId> reported = ConcurrentHashMap.newKeySet();
 
-    Endings(LocalExecutor executor, Supplier<GuardOrders> orders, Supplier<ClusterState> state, Inbox inbox) {
+    public Endings(LocalExecutor executor, Supplier<GuardOrders> orders, Supplier<ClusterState> state,
+            Inbox inbox) {
         this.executor = executor;
         this.orders = orders;
         this.state = state;
@@ -39,7 +40,7 @@ final class Endings {
     }
 
     /** A member of a group may share the watchdog's terms and not need the watchdog itself. */
-    NeedsReset need(String resource) {
+    public NeedsReset need(String resource) {
         var hold = orders.get().holds().get(new ResourceId(resource));
         if (hold == null || hold.guard() != Guard.WATCHDOG || endsByKilling(resource)) {
             return NeedsReset.NEVER;
@@ -67,7 +68,7 @@ final class Endings {
     }
 
     /** Called by an agent's thread that found the service running without a tracked process. */
-    void escaped(String resource) {
+    public void escaped(String resource) {
         var id = new ResourceId(resource);
         if (!reported.contains(id) && isUnguarded(id) && reported.add(id)) {
             inbox.accept(new NodeEvent.Escaped(id));

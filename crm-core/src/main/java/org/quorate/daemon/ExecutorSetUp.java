@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import org.quorate.executor.ExecutorSettings;
 
 /** Derives the executor's settings from the daemon's settings and environment. */
-final class ExecutorSetUp {
+public final class ExecutorSetUp {
 
     private ExecutorSetUp() {}
 
-    static ExecutorSettings of(DaemonSettings settings) {
+    public static ExecutorSettings of(DaemonSettings settings) {
         var folders = settings.folders();
         var usual = ExecutorSettings.Folders.usual(folders.program().resolve("lib"), folders.run());
         var root = System.getenv("OCF_ROOT");

@@ -8,14 +8,14 @@ import org.slf4j.LoggerFactory;
  * Handles SIGHUP, which would otherwise end the JVM. It uses {@code sun.misc.Signal} by reflection, because
  * a direct use causes a compiler warning that cannot be suppressed.
  */
-final class HangUp {
+public final class HangUp {
 
     private static final Logger LOG = LoggerFactory.getLogger(HangUp.class);
 
     private HangUp() {}
 
     /** Runs the action on each SIGHUP from now on, on a JVM thread. */
-    static void handle(Runnable what) {
+    public static void handle(Runnable what) {
         try {
             var signal = Class.forName("sun.misc.Signal");
             var handler = Class.forName("sun.misc.SignalHandler");

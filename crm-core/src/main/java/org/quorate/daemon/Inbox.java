@@ -4,7 +4,7 @@ import org.quorate.node.NodeEvent;
 
 /** Accepts events for the loop. Thread-safe; never blocks. */
 @FunctionalInterface
-interface Inbox {
+public interface Inbox {
 
     void accept(NodeEvent event);
 }

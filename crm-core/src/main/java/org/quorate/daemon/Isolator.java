@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Isolates resources without the cluster: stops them, and kills what has not stopped by the deadline. */
-final class Isolator {
+public final class Isolator {
 
     private static final Logger LOG = LoggerFactory.getLogger(Isolator.class);
 
@@ -43,7 +43,7 @@ final class Isolator {
     /** The later deadlines of the resources that are being released. */
     private final ConcurrentMap<String, Long> postponed = new ConcurrentHashMap<>();
 
-    Isolator(LocalExecutor executor, BootClock clock, Inbox inbox) {
+    public Isolator(LocalExecutor executor, BootClock clock, Inbox inbox) {
         this.executor = executor;
         this.clock = clock;
         this.inbox = inbox;

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * Delays this node's request to join until {@link JoinConditions} allows it, and the end of another node's
  * grace while that node is rejoining. Both waits have a limit.
  */
-final class JoinGate {
+public final class JoinGate {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
 
@@ -36,7 +36,7 @@ final class JoinGate {
         READY, NOT_READY
     }
 
-    JoinGate(NodeName self, Supplier<? extends Set<NodeName>> voters, Supplier<Duration> detection,
+    public JoinGate(NodeName self, Supplier<? extends Set<NodeName>> voters, Supplier<Duration> detection,
             Membership membership) {
         this.self = self;
         this.newestVoters = voters;

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * The file {@code joined} in the run folder: this node has applied its own join since its machine booted. A
  * daemon that crashes while it shoots would otherwise wait for ever for a peer that is off.
  */
-final class JoinRecord {
+public final class JoinRecord {
 
     private static final Logger LOG = LoggerFactory.getLogger(JoinRecord.class);
 
@@ -20,7 +20,7 @@ final class JoinRecord {
     private volatile boolean hasJoined;
 
     /** Where boots cannot be told apart, only this daemon's own join counts. */
-    JoinRecord(Path run, Boot boot) {
+    public JoinRecord(Path run, Boot boot) {
         file = run.resolve("joined");
         this.boot = boot.id();
         try {

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * the next start, and heartbeats until the log is open. A wrong or missing value only makes elections early
  * or late.
  */
-final class KeptDetection {
+public final class KeptDetection {
 
     static final String FILE = "failure-detection";
 
@@ -29,7 +29,7 @@ final class KeptDetection {
     private Duration kept;
 
     /** Reads the file. Uses the default if it is missing or invalid. */
-    KeptDetection(Path dataFolder) {
+    public KeptDetection(Path dataFolder) {
         file = dataFolder.resolve(FILE);
         atStart = read(file);
         kept = atStart.failureDetection();
@@ -53,12 +53,12 @@ final class KeptDetection {
     }
 
     /** The timings with which this daemon started. */
-    Timings atStart() {
+    public Timings atStart() {
         return atStart;
     }
 
     /** Saves the value in force. Called after each log entry, by one thread at a time. */
-    void update(Timings inForce) {
+    public void update(Timings inForce) {
         var detection = inForce.failureDetection();
         if (detection.equals(kept)) {
             return;

@@ -13,7 +13,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 
 /** Gives the enrolment desk what it needs of the keys. */
-record KeptJoinKeys(KeyKeeper keeper, KeyExchange exchange) implements JoinKeys {
+public record KeptJoinKeys(KeyKeeper keeper, KeyExchange exchange) implements JoinKeys {
 
     @Override
     public HeldKeys held() {

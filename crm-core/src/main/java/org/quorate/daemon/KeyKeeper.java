@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * Changes the keys when asked. On the leader it also does that by itself, before certificates end and after a
  * voter was removed, and seals values again. On a restricted arbiter it gives the leadership away.
  */
-final class KeyKeeper implements ClusterKeys, AutoCloseable {
+public final class KeyKeeper implements ClusterKeys, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(KeyKeeper.class);
     private static final Duration WARNING = Duration.ofDays(180);
@@ -60,7 +60,7 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     /** The configuration and generation in which nothing was left to seal; guarded by this. */
     private List<Long> sealedIn = List.of();
 
-    KeyKeeper(ClusterControl control, MembershipAssembly membership, ClusterVault vault) {
+    public KeyKeeper(ClusterControl control, MembershipAssembly membership, ClusterVault vault) {
         this.control = control;
         this.membership = membership;
         this.vault = vault;
@@ -68,14 +68,14 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
         keys = exchange.keys();
     }
 
-    void start() {
+    public void start() {
         if (keys.isSecure()) {
             Thread.ofVirtual().name("keys").uncaughtExceptionHandler(Crash::end).start(this::work);
         }
     }
 
     /** Signals a change of the state, the keys or the leader. Thread-safe; returns at once. */
-    void update() {
+    public void update() {
         if (signals.availablePermits() == 0 && leads()) {
             signals.release();
         }
@@ -259,7 +259,7 @@ final class KeyKeeper implements ClusterKeys, AutoCloseable {
     }
 
     /** What is wrong with this machine's keys. */
-    List<String> findings() {
+    public List<String> findings() {
         var found = new ArrayList<String>();
         exchange.trouble().ifPresent(why -> found.add("it cannot store new keys beside its "
                 + "settings: " + why));

@@ -8,7 +8,7 @@ import org.apache.logging.log4j.core.config.Configurator;
 import org.apache.logging.log4j.core.config.LoggerConfig;
 
 /** What the daemon logs. Log4j needs reflection to read a file, which would slow each start. */
-final class LogConfiguration extends AbstractConfiguration {
+public final class LogConfiguration extends AbstractConfiguration {
 
     private final Consumer<byte[]> lines;
 
@@ -21,7 +21,7 @@ final class LogConfiguration extends AbstractConfiguration {
     }
 
     /** Call this before the first logger is made. An operator's own file takes precedence. */
-    static void install(Consumer<byte[]> lines) {
+    public static void install(Consumer<byte[]> lines) {
         if (System.getProperty("log4j2.configurationFile") == null) {
             var _ = Configurator.initialize(new LogConfiguration(lines));
         }

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Submits the commands of the DC and of this node to the log, and reports the answers as events. */
-final class LogEffects {
+public final class LogEffects {
 
     /** These lines appear under the name Effects in the daemon's log file. */
     private static final Logger LOG = LoggerFactory.getLogger(Effects.class);
@@ -53,7 +53,7 @@ final class LogEffects {
     }
 
     /** Sets what this node says of its time without a majority when it joins. */
-    void joinWith(Supplier<Optional<TimeAlone>> account) {
+    public void joinWith(Supplier<Optional<TimeAlone>> account) {
         alone = account;
     }
 

@@ -20,7 +20,7 @@ import org.quorate.model.Printable;
  * to standard output, unless that is the log itself or the output file of {@code crm cluster start}. While
  * the file cannot be written, they go to standard output in any case.
  */
-final class LogFile extends OutputStream {
+public final class LogFile extends OutputStream {
 
     /** How many lines may wait for a slow disk. Further lines are counted and dropped. */
     private static final int MOST_WAITING = 10_000;
@@ -68,8 +68,12 @@ final class LogFile extends OutputStream {
         isJournal = isJournal(output);
     }
 
-    /** @param console the standard output as it was when the daemon started */
-    static LogFile open(Path path, OutputStream console) {
+    /**
+     * Opens the log, and starts the thread that writes it.
+     *
+     * @param console the standard output as it was when the daemon started
+     */
+    public static LogFile open(Path path, OutputStream console) {
         return open(path, RotatingFile.Limits.USUAL, console, STANDARD_OUTPUT);
     }
 
@@ -114,7 +118,7 @@ final class LogFile extends OutputStream {
     }
 
     /** Reopens the file by its name, as after rotation. */
-    void reopen() {
+    public void reopen() {
         var _ = offer(new Item.Reopen());
     }
 

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * This node's event loop. It takes the waiting events, reads the clocks once, calls the pure step and hands
  * on the effects. It extends the guardian's deadline, so it must never block or compute for long.
  */
-final class Loop implements AutoCloseable {
+public final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
     private final ReplicatedState replicated;
@@ -51,7 +51,7 @@ final class Loop implements AutoCloseable {
         record MustEnd(String why) implements News {}
     }
 
-    Loop(LocalState local, ReplicatedState replicated, Effects effects, BootClock clock) {
+    public Loop(LocalState local, ReplicatedState replicated, Effects effects, BootClock clock) {
         this.local = local;
         this.replicated = replicated;
         this.effects = effects;
@@ -61,17 +61,17 @@ final class Loop implements AutoCloseable {
                         new News.Heard(new NodeEvent.Woken())));
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** Queues an event. Thread-safe. */
-    void offer(NodeEvent event) {
+    public void offer(NodeEvent event) {
         thread.offer(new News.Heard(event));
     }
 
     /** Makes the loop read the newest state. Thread-safe. */
-    void stateChanged() {
+    public void stateChanged() {
         if (stateWaits.compareAndSet(false, true)) {
             thread.offer(new News.StateChanged());
         }
@@ -81,7 +81,7 @@ final class Loop implements AutoCloseable {
      * Releases this node's resources and ends the daemon, as when the log or guardian has failed.
      * Thread-safe.
      */
-    void mustEnd(String why) {
+    public void mustEnd(String why) {
         thread.offer(new News.MustEnd(why));
     }
 
@@ -124,22 +124,22 @@ final class Loop implements AutoCloseable {
     }
 
     /** Whether the node is ending its membership on request. Thread-safe. */
-    boolean isLeaving() {
+    public boolean isLeaving() {
         return local.isLeaving();
     }
 
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */
-    SortedMap<ResourceId, ResourceOnNode> served() {
+    public SortedMap<ResourceId, ResourceOnNode> served() {
         return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
     }
 
     /** The loop's scheduling priority. Thread-safe. */
-    ThreadPriority urgency() {
+    public ThreadPriority urgency() {
         return thread.urgency();
     }
 
     /** The longest wait of an event in the last minute. Thread-safe. */
-    Duration delay() {
+    public Duration delay() {
         return thread.delay();
     }
 

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * Writes the {@link EntryEvents} to the daemon's log file. It skips the entries that the log replays at the
  * start, up to the first command that is newer than the daemon.
  */
-final class Narrator {
+public final class Narrator {
 
     private static final Logger LOG = LoggerFactory.getLogger("Cluster");
     /** The clocks of two nodes may differ by this much without a line being skipped. */
@@ -22,12 +22,16 @@ final class Narrator {
     private final Instant since;
     private boolean isNews;
 
-    Narrator(Instant started) {
+    public Narrator(Instant started) {
         since = started.minus(CLOCK_SKEW);
     }
 
-    /** @param isOwnJoin from this daemon's join on all is news, whatever the clocks say */
-    void applied(AppliedEntry entry, boolean isOwnJoin) {
+    /**
+     * Logs what an entry has changed.
+     *
+     * @param isOwnJoin from this daemon's join on all is news, whatever the clocks say
+     */
+    public void applied(AppliedEntry entry, boolean isOwnJoin) {
         isNews = isNews || isOwnJoin || entry.command().at().isAfter(since);
         if (!isNews) {
             return;

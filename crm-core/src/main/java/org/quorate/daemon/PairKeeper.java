@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The thread of the {@link PairController}, and its effects. Those that block run on threads of their own.
  */
-final class PairKeeper implements AutoCloseable {
+public final class PairKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PairKeeper.class);
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(1);
@@ -56,10 +56,10 @@ final class PairKeeper implements AutoCloseable {
     private Runnable holdFire = () -> {};
 
     /** The parts of the daemon that it uses. */
-    record Parts(ReplicatedState replicated, MembershipAssembly membership, VoterAddresses places,
+    public record Parts(ReplicatedState replicated, MembershipAssembly membership, VoterAddresses places,
             AttributeKeeper attributes, Effects effects, JoinRecord joins, Inbox node, Alerts alerts) {}
 
-    PairKeeper(QuorumLossRecord.Self self, Parts parts, BooleanSupplier isLeaving) {
+    public PairKeeper(QuorumLossRecord.Self self, Parts parts, BooleanSupplier isLeaving) {
         this.self = self;
         this.parts = parts;
         this.isLeaving = isLeaving;
@@ -69,12 +69,12 @@ final class PairKeeper implements AutoCloseable {
                 RealTime::favourThisThread, events -> events.forEach(this::step), new PairEvent.Looked()));
     }
 
-    void start() {
+    public void start() {
         thread.start();
     }
 
     /** Signals a change of the state, the lease or the leader. Thread-safe; returns at once. */
-    void update() {
+    public void update() {
         if (PairController.isConcerned(parts.replicated().current())
                 && lookWaits.compareAndSet(false, true)) {
             thread.offer(new PairEvent.Looked());
@@ -82,12 +82,12 @@ final class PairKeeper implements AutoCloseable {
     }
 
     /** What forcing the quorum would do now. Thread-safe. */
-    ForcedQuorum preview() {
+    public ForcedQuorum preview() {
         return ForcedQuorum.of(sight(), self.node());
     }
 
     /** Completes when the log is open again, or the request is refused. Thread-safe. */
-    CompletionStage<ForcedQuorum> force(String user) {
+    public CompletionStage<ForcedQuorum> force(String user) {
         var answer = new CompletableFuture<ForcedQuorum>();
         forcing.add(answer);
         thread.offer(new PairEvent.ForceAsked(user));
@@ -95,7 +95,7 @@ final class PairKeeper implements AutoCloseable {
     }
 
     /** What the operator should know of this node's peer. Thread-safe. */
-    List<String> notes() {
+    public List<String> notes() {
         var notes = new ArrayList<String>();
         membership.replica().rivals()
                 .forEach(rival -> notes.add(Advice.rival(rival) + ". " + Advice.ONE_OF_TWO));

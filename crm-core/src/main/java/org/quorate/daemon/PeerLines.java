@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * Keeps the {@code peer} lines of the settings as the log has the voters. The next daemon binds its links by
  * them, and after a loss of the log it finds its peers by them.
  */
-final class PeerLines {
+public final class PeerLines {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLines.class);
     private static final Pattern LINE = Pattern.compile("\\s*peer\\.([^\\s=]+)\\s*=\\s*(.*?)\\s*");
@@ -33,14 +33,14 @@ final class PeerLines {
     private final String life;
     private volatile Voters wanted = Voters.NONE;
 
-    PeerLines(Path file, NodeName self, String life) {
+    public PeerLines(Path file, NodeName self, String life) {
         this.file = file;
         this.self = self;
         this.life = life;
     }
 
     /** Returns at once. The states from before this daemon's join are out of date. One caller at a time. */
-    void update(ClusterState state) {
+    public void update(ClusterState state) {
         var own = state.nodes().get(self);
         if (own != null && own.life().equals(life) && !state.voters().equals(wanted)
                 && state.voters().listed().containsKey(self)) {

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Where this process logs: to standard output until its settings are read, and then to its file. */
-final class ProcessLog {
+public final class ProcessLog {
 
     /** How long an exiting daemon waits for its last log lines to reach a slow disk. */
     private static final Duration FLUSH_LIMIT = Duration.ofSeconds(2);
@@ -14,11 +14,11 @@ final class ProcessLog {
 
     private ProcessLog() {}
 
-    static void use(LogFile file) {
+    public static void use(LogFile file) {
         FILE.set(file);
     }
 
-    static void write(byte[] lines, PrintStream console) {
+    public static void write(byte[] lines, PrintStream console) {
         var log = FILE.get();
         if (log == null) {
             console.writeBytes(lines);
@@ -27,7 +27,7 @@ final class ProcessLog {
         }
     }
 
-    static void flush() {
+    public static void flush() {
         var log = FILE.get();
         if (log != null) {
             log.await(FLUSH_LIMIT);

@@ -3,12 +3,12 @@ package org.quorate.daemon;
 import java.nio.file.Path;
 
 /** Locates the installation folder. */
-final class Program {
+public final class Program {
 
     private Program() {}
 
     /** The folder that holds {@code bin} and {@code lib}: named by the launcher, else found from the jar. */
-    static Path folder() {
+    public static Path folder() {
         var named = System.getProperty("quorate.home", "");
         if (!named.isEmpty()) {
             return Path.of(named);

@@ -21,43 +21,44 @@ import org.quorate.state.ClusterState;
  * @param was the incarnation that released the resources
  * @param letGo how each resource was released, as text
  */
-record QuorumLossRecord(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, String> letGo) {
+public record QuorumLossRecord(Optional<Instant> lostAt, Incarnation was, Map<ResourceId, String> letGo) {
 
-    static final QuorumLossRecord NONE = new QuorumLossRecord(Optional.empty(), Incarnation.NONE, Map.of());
+    public static final QuorumLossRecord NONE = new QuorumLossRecord(Optional.empty(), Incarnation.NONE,
+            Map.of());
 
     /** The text with which isolation reports that a resource was demoted and keeps running. */
     static final String DEMOTED = "demoted";
 
     /** Identifies this daemon: its node, its run, and the machine's boot. */
-    record Self(NodeName node, String life, Boot boot) {}
+    public record Self(NodeName node, String life, Boot boot) {}
 
-    QuorumLossRecord {
+    public QuorumLossRecord {
         letGo = Map.copyOf(letGo);
     }
 
-    QuorumLossRecord lost(Instant at) {
+    public QuorumLossRecord lost(Instant at) {
         return new QuorumLossRecord(Optional.of(at), was, letGo);
     }
 
     /** The lease is held again. The node has rejoined, so the log knows what it released. */
-    QuorumLossRecord held() {
+    public QuorumLossRecord held() {
         return lostAt.isEmpty() ? this : new QuorumLossRecord(Optional.empty(), was, letGo);
     }
 
-    QuorumLossRecord letGo(Incarnation mine, ResourceId resource, String how) {
+    public QuorumLossRecord letGo(Incarnation mine, ResourceId resource, String how) {
         var changed = new TreeMap<ResourceId, String>(mine.equals(was) ? letGo : Map.of());
         changed.put(resource, how);
         return new QuorumLossRecord(lostAt, mine, changed);
     }
 
-    QuorumLossRecord resumed(ResourceId resource) {
+    public QuorumLossRecord resumed(ResourceId resource) {
         var changed = new TreeMap<>(letGo);
         changed.remove(resource);
         return new QuorumLossRecord(lostAt, was, changed);
     }
 
     /** The last agreed state, corrected by this node's local knowledge. */
-    NoQuorumView of(ClusterState agreed, Self self) {
+    public NoQuorumView of(ClusterState agreed, Self self) {
         var since = lostAt.orElseGet(() -> NoQuorumView.newest(agreed));
         var status = agreed.nodes().get(self.node());
         if (status == null) {

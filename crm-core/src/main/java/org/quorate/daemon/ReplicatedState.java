@@ -26,7 +26,7 @@ import org.quorate.state.Command;
  * The cluster state behind the log, with any fields that a newer version wrote. The log's thread changes it,
  * and any thread may read it.
  */
-final class ReplicatedState implements AgreedState {
+public final class ReplicatedState implements AgreedState {
 
     private final Runnable changed;
     private final Story story;
@@ -38,7 +38,7 @@ final class ReplicatedState implements AgreedState {
     private volatile long snapshotSurplus;
 
     /** Receives each applied entry on the log's thread. It must not block. */
-    interface Story {
+    public interface Story {
 
         void applied(AppliedEntry entry, int encodedBytes);
 
@@ -51,21 +51,25 @@ final class ReplicatedState implements AgreedState {
         default void snapshotBegins() {}
     }
 
-    /** @param changed told after each entry, by the log's thread; the next entry waits for it */
-    ReplicatedState(Runnable changed, Story story) {
+    /**
+     * Begins with the empty state.
+     *
+     * @param changed told after each entry, by the log's thread; the next entry waits for it
+     */
+    public ReplicatedState(Runnable changed, Story story) {
         this.changed = changed;
         this.story = story;
     }
 
-    ReplicatedState(Runnable changed) {
+    public ReplicatedState(Runnable changed) {
         this(changed, (_, _) -> {});
     }
 
-    ClusterState current() {
+    public ClusterState current() {
         return current.state();
     }
 
-    StampAges ages() {
+    public StampAges ages() {
         return ages;
     }
 
@@ -95,7 +99,7 @@ final class ReplicatedState implements AgreedState {
     }
 
     /** Refuses a command that would make the state exceed its size limit. */
-    Optional<Problem> refusal(Command command) {
+    public Optional<Problem> refusal(Command command) {
         return new StateLimit().refusal(current.state(), command, snapshotSurplus + commandBytes.get());
     }
 

@@ -7,12 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The file by which {@code crm status nagios} knows that no daemon answers because of a planned restart. */
-record RestartMark(Path run) {
+public record RestartMark(Path run) {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestartMark.class);
     private static final String NAME = "restarting";
 
-    void set() {
+    public void set() {
         try {
             Files.writeString(run.resolve(NAME), "\n");
         } catch (IOException e) {
@@ -20,11 +20,11 @@ record RestartMark(Path run) {
         }
     }
 
-    boolean isSet() {
+    public boolean isSet() {
         return Files.exists(run.resolve(NAME));
     }
 
-    void clear() {
+    public void clear() {
         var _ = run.resolve(NAME).toFile().delete();
     }
 }

@@ -9,18 +9,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the changes of the status, and wakes those who wait for one. Thread-safe. */
-final class Revisions {
+public final class Revisions {
 
     private record Waiting(long known, CompletableFuture<Long> change) {}
 
     private final AtomicLong revision = new AtomicLong(1);
     private final List<Waiting> waiting = new ArrayList<>();
 
-    long current() {
+    public long current() {
         return revision.get();
     }
 
-    void advance() {
+    public void advance() {
         var now = revision.incrementAndGet();
         List<Waiting> due;
         synchronized (waiting) {
@@ -31,7 +31,7 @@ final class Revisions {
     }
 
     /** Completes with the revision as soon as it is another than {@code known}, or at the limit. */
-    CompletionStage<Long> changed(long known, Duration limit) {
+    public CompletionStage<Long> changed(long known, Duration limit) {
         var change = new CompletableFuture<Long>();
         var one = new Waiting(known, change);
         synchronized (waiting) {

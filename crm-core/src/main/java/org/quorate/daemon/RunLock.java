@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 
 /** A lock held while the daemon runs, so that two daemons never share a run folder. */
-final class RunLock {
+public final class RunLock {
 
     /** How long a daemon that was just told to stop may take to exit. */
     private static final Duration ENDING = Duration.ofSeconds(5);
@@ -23,7 +23,7 @@ final class RunLock {
     private RunLock() {}
 
     /** Takes the lock for a daemon, and writes its process id into the file. */
-    static FileLock ofDaemon(Path run) throws IOException {
+    public static FileLock ofDaemon(Path run) throws IOException {
         var lock = take(run).orElseThrow(() -> new IOException("another quorated runs with the run "
                 + "folder " + run
                 + "; stop it with 'crm cluster stop', or name another folder in the settings"));
@@ -33,7 +33,7 @@ final class RunLock {
     }
 
     /** Takes the lock until its channel is closed. Empty if another daemon keeps holding it. */
-    static Optional<FileLock> take(Path run) throws IOException {
+    public static Optional<FileLock> take(Path run) throws IOException {
         var file = run.resolve("quorated.lock");
         // Whoever can read the file can lock it, and so keep every daemon from starting.
         var own = PosixFilePermissions.fromString("rw-------");

@@ -53,7 +53,7 @@ import org.quorate.model.Suggestion;
  */
 public final class SettingsFile {
 
-    static final Path DEFAULT = Path.of("/etc/quorate/quorated.conf");
+    public static final Path DEFAULT = Path.of("/etc/quorate/quorated.conf");
 
     private static final String PEER = "peer.";
     private static final List<String> KEYS = List.of("cluster", "node", "data", "run", "log", "security",
@@ -72,7 +72,7 @@ public final class SettingsFile {
     }
 
     /** The result of reading the file. */
-    sealed interface Result {
+    public sealed interface Result {
 
         record Read(DaemonSettings settings, List<Problem> warnings) implements Result {}
 
@@ -84,7 +84,7 @@ public final class SettingsFile {
         }
     }
 
-    static Result read(Path file, Path program) {
+    public static Result read(Path file, Path program) {
         return new SettingsFile(file).read(program);
     }
 

@@ -18,7 +18,7 @@ import org.quorate.state.Stamps.Stamp;
  *
  * <p><i>Steady time</i> is the boot clock, set to the wall clock of this daemon's start.
  */
-final class StampAges {
+public final class StampAges {
 
     /** A stamp that is this close to this node's clock counts as it is. A commit takes some time too. */
     private static final Duration AGREES = Duration.ofSeconds(1);
@@ -49,7 +49,7 @@ final class StampAges {
      *
      * @param stepped the sum of that clock's steps since the daemon's start
      */
-    record Dated(ClusterState stored, ClusterState state, Duration stepped) {}
+    public record Dated(ClusterState stored, ClusterState state, Duration stepped) {}
 
     StampAges(InstantSource wall, BootClock boot) {
         this.wall = wall;
@@ -60,12 +60,12 @@ final class StampAges {
     }
 
     /** The present in steady time. It never steps. */
-    Instant steady() {
+    public Instant steady() {
         return steadyAtBoot.plusNanos(boot.nanos());
     }
 
     /** The present on the wall clock as {@code dated} knows it. A later step changes nothing. */
-    Instant now(Dated dated) {
+    public Instant now(Dated dated) {
         var now = wall.instant();
         var expected = steady().plus(dated.stepped());
         return Duration.between(expected, now).abs().compareTo(LEAST_STEP) < 0 ? now : expected;
@@ -120,7 +120,7 @@ final class StampAges {
     }
 
     /** Dates a state whose entries were {@link #applied}. While clocks agree, that is the state itself. */
-    @SuppressWarnings("ReferenceEquality") // comparing whole states would cost more than dating them
+    public @SuppressWarnings("ReferenceEquality") // comparing whole states would cost more than dating them
     synchronized Dated dated(ClusterState stored) {
         var now = read();
         if (!isAnySkewed && stepped.isZero()) {
@@ -132,7 +132,7 @@ final class StampAges {
     }
 
     /** Dates a state that may have stamps from elsewhere, such as a snapshot, and notes those. */
-    synchronized Dated learned(ClusterState stored) {
+    public synchronized Dated learned(ClusterState stored) {
         return restamped(stored, read());
     }
 

@@ -16,28 +16,28 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 
 /** The voters and their addresses. They come from the log, or from the settings until the log has them. */
-final class VoterAddresses {
+public final class VoterAddresses {
 
     private final NodeName self;
     private final SortedMap<NodeName, PeerSettings> atSetUp;
 
-    VoterAddresses(NodeName self, SortedMap<NodeName, PeerSettings> atSetUp) {
+    public VoterAddresses(NodeName self, SortedMap<NodeName, PeerSettings> atSetUp) {
         this.self = self;
         this.atSetUp = atSetUp;
     }
 
-    SortedSet<NodeName> voters(ClusterState state) {
+    public SortedSet<NodeName> voters(ClusterState state) {
         return state.voters().areKnown() ? state.voters().names() : new TreeSet<>(atSetUp.keySet());
     }
 
     /** The voters from the settings, each with voter number 1. */
-    List<Voter> atSetUp() {
+    public List<Voter> atSetUp() {
         return atSetUp.entrySet().stream().map(peer -> new Voter(peer.getKey(), kind(peer.getValue().role()),
                 1, peer.getValue().raft().toString(),
                 peer.getValue().links().stream().map(HostPort::toString).toList())).toList();
     }
 
-    static Kind kind(MemberRole role) {
+    public static Kind kind(MemberRole role) {
         return switch (role) {
             case NODE -> Kind.NODE;
             case ARBITER -> Kind.ARBITER;
@@ -45,7 +45,7 @@ final class VoterAddresses {
     }
 
     /** The heartbeat addresses of all voters, including an awaited one, on the links that this daemon has. */
-    SortedMap<NodeName, List<HostPort>> heartbeats(ClusterState state) {
+    public SortedMap<NodeName, List<HostPort>> heartbeats(ClusterState state) {
         var places = new TreeMap<NodeName, List<HostPort>>();
         if (!state.voters().areKnown()) {
             atSetUp.forEach((name, peer) -> places.put(name, peer.links()));

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Carries out a change of voters while this node leads the log, one limited step at a time. Its thread
  * exists only while there is work.
  */
-final class VoterKeeper implements AutoCloseable {
+public final class VoterKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterKeeper.class);
 
@@ -37,14 +37,14 @@ final class VoterKeeper implements AutoCloseable {
 
     private final BooleanSupplier isRestricted;
 
-    VoterKeeper(ReplicatedState replicated, Membership membership, BooleanSupplier isRestricted) {
+    public VoterKeeper(ReplicatedState replicated, Membership membership, BooleanSupplier isRestricted) {
         this.isRestricted = isRestricted;
         this.replicated = replicated;
         this.membership = membership;
     }
 
     /** Signals a change, and starts work if there is any. Thread-safe; returns at once. */
-    void update() {
+    public void update() {
         if (isNeeded() && working.compareAndSet(false, true)) {
             Thread.ofVirtual().name("voters").start(this::work);
         }

@@ -10,10 +10,10 @@ import org.quorate.model.AgentName;
  * inherited from the daemon. HA_LOGFACILITY is unset, so agents log to stderr instead of forking a logger for
  * each message.
  */
-final class AgentEnvironment {
+public final class AgentEnvironment {
 
-    static final String RESOURCE_MARK = "QUORATE_RESOURCE";
-    static final String NODE_MARK = "QUORATE_NODE";
+    public static final String RESOURCE_MARK = "QUORATE_RESOURCE";
+    public static final String NODE_MARK = "QUORATE_NODE";
     /** The control group that the process enters before it executes the agent. */
     static final String CGROUP = "QUORATE_CGROUP";
     /**
@@ -24,7 +24,7 @@ final class AgentEnvironment {
 
     /** Agents set promotion scores with {@code crm_attribute -p} from feature set 3.10.0 on. */
     private static final String FEATURE_SET = "3.19.0";
-    static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+    public static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
     private final ExecutorSettings settings;
 

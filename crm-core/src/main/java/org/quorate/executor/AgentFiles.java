@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.model.AgentName;
 
 /** Finds the file of an agent. Provider {@code quorate} is searched only in our own folder. */
-final class AgentFiles {
+public final class AgentFiles {
 
     private static final String OURS = "quorate";
     /** The unit folders outside /etc, with those of generators (systemd.unit(5)). */
@@ -34,7 +34,7 @@ final class AgentFiles {
     }
 
     /** The path of the agent, even if it is not installed; empty for a standard without agent files. */
-    Optional<Path> path(AgentName name) {
+    public Optional<Path> path(AgentName name) {
         return switch (name.standard()) {
             case "ocf" ->
                 Optional.of(providers(name.provider()).resolve(name.provider()).resolve(name.type()));
@@ -48,7 +48,7 @@ final class AgentFiles {
     }
 
     /** Whether systemd runs it. For class service, an init script takes precedence. */
-    boolean isUnit(AgentName name) {
+    public boolean isUnit(AgentName name) {
         return name.standard().equals("systemd")
                 || (name.standard().equals("service") && path(name).isEmpty());
     }

@@ -19,7 +19,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Durations;
 
 /** Runs an agent and blocks until it ends. */
-final class AgentLauncher {
+public final class AgentLauncher {
 
     private static final String HEARTBEAT = "heartbeat";
     private static final String PLUGIN = "nagios";
@@ -32,7 +32,8 @@ final class AgentLauncher {
     private final StartedPlugins checks;
     private final AtomicLong number = new AtomicLong();
 
-    AgentLauncher(ExecutorSettings settings, ResourceCgroups cgroups, OutputFolder output, Vault vault) {
+    public AgentLauncher(ExecutorSettings settings, ResourceCgroups cgroups, OutputFolder output,
+            Vault vault) {
         this.settings = settings;
         this.files = new AgentFiles(settings);
         this.environment = new AgentEnvironment(settings, cgroups);
@@ -42,31 +43,35 @@ final class AgentLauncher {
     }
 
     /** One of the commands that stand in for Pacemaker's and Corosync's. */
-    Path helper(String name) {
+    public Path helper(String name) {
         return settings.folders().helpers().resolve(name);
     }
 
     /** Tells the neighbours that an address is here, as the agent does at its start. */
-    void announce(NodeAddress address) {
+    public void announce(NodeAddress address) {
         var ip = address.address().getHostAddress().replaceFirst("%.*", "");
         var _ = command(List.of(helper("announce-address").toString(), address.nic(), ip, "5", "200"),
                 Duration.ofSeconds(5), new AgentRun());
     }
 
-    Closings closings() {
+    public Closings closings() {
         return new Closings(settings.folders().run());
     }
 
-    AgentFiles files() {
+    public AgentFiles files() {
         return files;
     }
 
-    AgentOutcome run(AgentCall call, AgentRun run) {
+    public AgentOutcome run(AgentCall call, AgentRun run) {
         return run(call, run, _ -> {});
     }
 
-    /** @param status receives the raw exit status, if the agent exited */
-    AgentOutcome run(AgentCall call, AgentRun run, IntConsumer status) {
+    /**
+     * Runs the agent to its end.
+     *
+     * @param status receives the raw exit status, if the agent exited
+     */
+    public AgentOutcome run(AgentCall call, AgentRun run, IntConsumer status) {
         return switch (call.agent().standard()) {
             case "ocf" -> run(call, run, List.of(call.action().word()), status);
             case PLUGIN -> checks.run(call, run, look -> run(look, run,
@@ -115,7 +120,7 @@ final class AgentLauncher {
     }
 
     /** Runs a local command and returns its output; empty if it cannot be run. */
-    String ask(List<String> question, Duration timeout, AgentRun run) {
+    public String ask(List<String> question, Duration timeout, AgentRun run) {
         return switch (command(question, timeout, run)) {
             case Ended.Ran(_, var out, var error) -> out + error;
             case Ended.NotStarted _ -> "";
@@ -123,19 +128,20 @@ final class AgentLauncher {
     }
 
     /** Runs a command that belongs to no resource. */
-    Ended command(List<String> command, Duration timeout, AgentRun run) {
+    public Ended command(List<String> command, Duration timeout, AgentRun run) {
         return command(command, Map.of(), timeout, run);
     }
 
     /** Runs a command with additional environment variables. */
-    Ended command(List<String> command, Map<String, String> variables, Duration timeout, AgentRun run) {
+    public Ended command(List<String> command, Map<String, String> variables, Duration timeout,
+            AgentRun run) {
         var all = new TreeMap<>(variables);
         all.putAll(environment.common());
         return launch(new AgentProcess.Spawn(command, all, ""), timeout, run, AgentOutput.KEPT);
     }
 
     /** The result of a run. */
-    sealed interface Ended {
+    public sealed interface Ended {
 
         record Ran(AgentProcess.End end, String out, String error) implements Ended {}
 
@@ -199,7 +205,7 @@ final class AgentLauncher {
     }
 
     /** Runs a fence agent. It takes no arguments and reads its parameters from stdin. */
-    Ended fence(Path file, String input, Duration timeout, AgentRun run) {
+    public Ended fence(Path file, String input, Duration timeout, AgentRun run) {
         var variables = environment.common();
         // With this, the agents' library lifts its own limits of 3 to 20 s, and leaves the timeout to us.
         variables.put("PCMK_service", "pacemaker-fenced");

@@ -13,14 +13,14 @@ import org.slf4j.LoggerFactory;
  * Captures stdout or stderr of one run, and keeps the last bytes. It uses a file on tmpfs, so a service that
  * inherits it can neither block nor die of SIGPIPE (docs/design/executor.md). Not thread-safe.
  */
-final class AgentOutput {
+public final class AgentOutput {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentOutput.class);
-    static final String REASON_PREFIX = "ocf-exit-reason:";
+    public static final String REASON_PREFIX = "ocf-exit-reason:";
     /** The bytes kept of each output stream of an operation. */
-    static final int KEPT = 64 * 1024;
+    public static final int KEPT = 64 * 1024;
     /** The size in bytes above which the file is truncated while its agent runs. */
-    static final int LONGEST = 1024 * 1024;
+    public static final int LONGEST = 1024 * 1024;
 
     private final Path file;
     private final int kept;
@@ -32,12 +32,12 @@ final class AgentOutput {
         this.kept = kept;
     }
 
-    Path file() {
+    public Path file() {
         return file;
     }
 
     /** Truncates an oversized file. Its writers append, so they continue at the start. */
-    void bound() {
+    public void bound() {
         if (file.toFile().length() > LONGEST) {
             earlier = tail();
             cut(file);
@@ -45,7 +45,7 @@ final class AgentOutput {
     }
 
     /** The last bytes, as text. */
-    String text() {
+    public String text() {
         return new String(tail(), StandardCharsets.UTF_8);
     }
 
@@ -74,7 +74,7 @@ final class AgentOutput {
         }
     }
 
-    static void delete(Path file) {
+    public static void delete(Path file) {
         try {
             // The first is quicker, and the second says what is wrong.
             var _ = file.toFile().delete() || Files.deleteIfExists(file);
@@ -84,13 +84,13 @@ final class AgentOutput {
     }
 
     /** The last line that is not blank. */
-    static String lastLine(String text) {
+    public static String lastLine(String text) {
         var rest = text.stripTrailing();
         return rest.substring(rest.lastIndexOf('\n') + 1).strip();
     }
 
     /** The last reason that an agent gave on stderr (OCF 1.1), or nothing. */
-    static String exitReason(String stderr) {
+    public static String exitReason(String stderr) {
         int last = stderr.lastIndexOf(REASON_PREFIX);
         if (last < 0) {
             return "";

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * A process in its own session and process group, so that a kill reaches every descendant that did not
  * detach. It is recorded for {@link OrphanAgents} while it runs.
  */
-final class AgentProcess {
+public final class AgentProcess {
 
     private static final Logger LOG = LoggerFactory.getLogger(AgentProcess.class);
     /** How long to wait for a killed process to exit. */
@@ -33,7 +33,7 @@ final class AgentProcess {
     }
 
     /** How the process ended. */
-    sealed interface End {
+    public sealed interface End {
 
         record Exited(int status) implements End {}
 

@@ -5,13 +5,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A handle for cancelling a queued or running agent. Thread-safe. */
-final class AgentRun {
+public final class AgentRun {
 
     private @Nullable AgentProcess process;
     private boolean cancelled;
 
     /** Kills the process if it runs, else keeps it from starting. */
-    synchronized void cancel() {
+    public synchronized void cancel() {
         cancelled = true;
         notifyAll();
         if (process != null) {
@@ -19,12 +19,12 @@ final class AgentRun {
         }
     }
 
-    synchronized boolean isCancelled() {
+    public synchronized boolean isCancelled() {
         return cancelled;
     }
 
     /** Sleeps before the process starts. Returns false if the run was cancelled. */
-    synchronized boolean pause(Duration time) {
+    public synchronized boolean pause(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         try {
             for (long left = time.toNanos(); left > 0 && !cancelled; left = end - System.nanoTime()) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** The platform threads that start and await agents. A virtual thread would keep its carrier in a start. */
-final class AgentThreads {
+public final class AgentThreads {
 
     private static final Duration IDLE_LIMIT = Duration.ofMinutes(1);
     private static final SynchronousQueue<Runnable> TO_IDLE = new SynchronousQueue<>();
@@ -21,7 +21,7 @@ final class AgentThreads {
      * Runs a task soon, and takes no lock: a real-time caller must not wait for a new thread. If there can be
      * none, the task runs on a virtual thread, where it can report that no agent starts.
      */
-    static void start(Runnable task) {
+    public static void start(Runnable task) {
         if (!TO_IDLE.offer(task)) {
             Thread.ofVirtual().start(() -> {
                 if (!accepts(task)) {

@@ -19,7 +19,7 @@ public final class CgroupMount {
 
     private CgroupMount() {}
 
-    static Optional<Path> find() {
+    public static Optional<Path> find() {
         List<String> mounts;
         try {
             mounts = Files.readAllLines(MOUNTS, StandardCharsets.ISO_8859_1);

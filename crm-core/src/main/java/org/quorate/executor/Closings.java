@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The files by which the guardian closes a resource before it pauses or kills it. Nothing is brought up while
  * its resource is closed. {@code Closings.pm} describes the files. Nothing is cached.
  */
-record Closings(Path run) {
+public record Closings(Path run) {
 
     private static final Pattern MARK = Pattern
             .compile("(pausing|paused|killing|killed)\\.(\\d{1,18})\\.(\\d{1,9})\\.(.+)");
@@ -24,11 +24,11 @@ record Closings(Path run) {
             .map(stat -> "@" + stat.pid() + "@" + stat.startTicks()).orElseThrow();
 
     /** What the daemon can ask for. */
-    enum How {
+    public enum How {
         PAUSE, KILL, RESUME
     }
 
-    enum State {
+    public enum State {
         PAUSING, PAUSED, KILLING, KILLED
     }
 
@@ -38,25 +38,25 @@ record Closings(Path run) {
      * @param dueMs the deadline on CLOCK_BOOTTIME; 0 if the daemon asked
      * @param guardian the pid of the guardian that does it
      */
-    record Mark(Path file, State state, long dueMs, long guardian, String name) {
+    public record Mark(Path file, State state, long dueMs, long guardian, String name) {
 
-        boolean hasEnded() {
+        public boolean hasEnded() {
             return state == State.PAUSED || state == State.KILLED;
         }
 
         /** Whether it will never end, because its guardian has died. */
-        boolean isAbandoned() {
+        public boolean isAbandoned() {
             return !hasEnded() && ProcessTable.stat(guardian).filter(stat -> !stat.isZombie()).isEmpty();
         }
 
         /** The values of its lines that begin with this word. */
-        List<String> told(String word) throws IOException {
+        public List<String> told(String word) throws IOException {
             return Files.readAllLines(file).stream().filter(line -> line.startsWith(word + " "))
                     .map(line -> line.substring(word.length() + 1)).toList();
         }
 
         /** Records that a later kill has done what its guardian left undone. */
-        void endAsKilled() {
+        public void endAsKilled() {
             var _ = file.toFile()
                     .renameTo(file.resolveSibling("killed." + dueMs + "." + guardian + "." + name).toFile());
         }
@@ -64,7 +64,7 @@ record Closings(Path run) {
 
     /** Something that this process does to bring a resource up. It must not block. */
     @FunctionalInterface
-    interface Opening {
+    public interface Opening {
 
         boolean take() throws IOException;
     }
@@ -73,7 +73,7 @@ record Closings(Path run) {
      * Drops what an earlier daemon has left. Its holds and the records of pauses say all that the next one
      * must know, and a daemon of an earlier release may have started a closed resource since.
      */
-    static Closings afterAnotherDaemon(Path run) throws IOException {
+    public static Closings afterAnotherDaemon(Path run) throws IOException {
         for (var folder : List.of("asked", "closed", "opening")) {
             Files.createDirectories(run.resolve(folder));
         }
@@ -84,20 +84,20 @@ record Closings(Path run) {
     }
 
     /** It exists while the resource is closed. */
-    Path folder(String resource) {
+    public Path folder(String resource) {
         return run.resolve("closed").resolve(resource);
     }
 
-    boolean has(String resource) {
+    public boolean has(String resource) {
         return folder(resource).toFile().exists();
     }
 
-    List<String> all() {
+    public List<String> all() {
         return names(run.resolve("closed"));
     }
 
     /** The list may lack a mark that changes its state meanwhile. */
-    List<Mark> marks(String resource) {
+    public List<Mark> marks(String resource) {
         return names(folder(resource)).stream().flatMap(name -> mark(resource, name).stream()).toList();
     }
 
@@ -115,14 +115,14 @@ record Closings(Path run) {
     }
 
     /** Asks the guardian to act now. The file that is returned goes when a guardian has begun. */
-    Path ask(How how, String name, String resource) throws IOException {
+    public Path ask(How how, String name, String resource) throws IOException {
         return Files.createFile(
                 run.resolve("asked")
                         .resolve(how.name().toLowerCase(Locale.ROOT) + "." + name + "." + resource));
     }
 
     /** Asks for nothing but a sign of life: a guardian that is at work removes the file that is returned. */
-    Path wake() throws IOException {
+    public Path wake() throws IOException {
         return Files.writeString(run.resolve("asked/wake"), "");
     }
 
@@ -132,7 +132,7 @@ record Closings(Path run) {
      *
      * @param deadline the resource's deadline in the guardian's orders, in nanoseconds
      */
-    boolean reopen(String resource, long deadline) {
+    public boolean reopen(String resource, long deadline) {
         // The guardian rounds two times down and adds them.
         long laterThanMs = Duration.ofNanos(deadline).toMillis() - 1;
         marks(resource).stream().filter(mark -> mark.hasEnded() && mark.dueMs() < laterThanMs)
@@ -141,7 +141,7 @@ record Closings(Path run) {
     }
 
     /** The living processes that have announced that they open the resource. */
-    List<ProcessTable.Stat> openers(String resource) {
+    public List<ProcessTable.Stat> openers(String resource) {
         return names(run.resolve("opening")).stream().map(name -> name.split("@", -1))
                 .filter(words -> words.length == 3 && words[0].equals(resource))
                 .flatMap(words -> ProcessTable.stat(Long.parseLong(words[1]))
@@ -155,7 +155,7 @@ record Closings(Path run) {
      * that this process has yet to take. So it kills the daemon if a deadline comes before the step has
      * ended.
      */
-    boolean unlessClosed(String resource, Opening step) throws IOException {
+    public boolean unlessClosed(String resource, Opening step) throws IOException {
         var announcement = Files.writeString(run.resolve("opening").resolve(resource + SELF), "");
         try {
             return !has(resource) && step.take();

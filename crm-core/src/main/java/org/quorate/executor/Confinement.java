@@ -49,7 +49,7 @@ public final class Confinement {
     private final Map<String, List<Long>> unmoved = new ConcurrentHashMap<>();
     private volatile GuardOrders orders = GuardOrders.NONE;
 
-    Confinement(Path run, ResourceCgroups cgroups, ResourceProcesses processes, ResourceTraces traces,
+    public Confinement(Path run, ResourceCgroups cgroups, ResourceProcesses processes, ResourceTraces traces,
             EscapedServices escapes) throws IOException {
         starts = Files.createDirectories(run.resolve("starts"));
         ancestorNotes = Files.createDirectories(run.resolve("ancestors"));
@@ -60,12 +60,12 @@ public final class Confinement {
         this.escapes = escapes;
     }
 
-    void follow(GuardOrders changed) {
+    public void follow(GuardOrders changed) {
         orders = changed;
     }
 
     /** Runs an agent, and moves what it has brought up or found. */
-    AgentOutcome watch(AgentCall call, Supplier<AgentOutcome> agent) {
+    public AgentOutcome watch(AgentCall call, Supplier<AgentOutcome> agent) {
         var resource = call.resource();
         if (ResourceTraces.mayBringUp(call) && isWanted(resource)) {
             var counters = begins(resource);

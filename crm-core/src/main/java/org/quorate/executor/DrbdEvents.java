@@ -12,19 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports when a local DRBD resource loses its disk or goes down. Uses {@code drbdsetup events2}. */
-final class DrbdEvents implements AutoCloseable {
+public final class DrbdEvents implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DrbdEvents.class);
     /** The process dies with the daemon, however the daemon ends. */
-    static final List<String> COMMAND = List.of("/bin/sh", "-c",
+    public static final List<String> COMMAND = List.of("/bin/sh", "-c",
             "PATH=$PATH:/usr/sbin:/sbin exec setpriv --pdeathsig KILL drbdsetup events2 all");
     private static final Pattern LOSS = Pattern
             .compile("^(?:destroy resource|change device(?=.* disk:(?:Failed|Diskless))) name:(\\S+)");
 
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** @param lost receives DRBD's resource name, on a separate thread; must return quickly */
-    DrbdEvents(List<String> command, Consumer<String> lost) {
+    /**
+     * Prepares to read the events that the command prints.
+     *
+     * @param lost receives DRBD's resource name, on a separate thread; must return quickly
+     */
+    public DrbdEvents(List<String> command, Consumer<String> lost) {
         Thread.ofPlatform().name("drbd-events").daemon().start(() -> listen(command, lost));
     }
 

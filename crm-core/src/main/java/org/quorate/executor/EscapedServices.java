@@ -29,8 +29,12 @@ public final class EscapedServices {
     private final Set<String> escaped = ConcurrentHashMap.newKeySet();
     private volatile Consumer<String> listener = _ -> {};
 
-    /** @param operations the records of running agents */
-    EscapedServices(ResourceProcesses processes, ResourceTraces traces, Path operations) {
+    /**
+     * Judges services by their tracked processes.
+     *
+     * @param operations the records of running agents
+     */
+    public EscapedServices(ResourceProcesses processes, ResourceTraces traces, Path operations) {
         this.processes = processes;
         this.traces = traces;
         this.operations = operations;
@@ -42,7 +46,7 @@ public final class EscapedServices {
     }
 
     /** Call after each agent call. */
-    void ended(AgentCall call, AgentOutcome outcome) {
+    public void ended(AgentCall call, AgentOutcome outcome) {
         var resource = call.resource();
         if (!KillableAgents.runsAProcess(call.agent())) {
             return;

@@ -34,7 +34,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
             this(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, Path.of("/etc"));
         }
 
-        Path plugins() {
+        public Path plugins() {
             return etc.resolveSibling("usr/lib/nagios/plugins");
         }
 
@@ -80,21 +80,21 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
     }
 
     /** Holds a file for each running agent, so that a restarted daemon can kill it. */
-    Path operations() {
+    public Path operations() {
         return folders.run().resolve("operations");
     }
 
-    Path output() {
+    public Path output() {
         return folders.run().resolve("output");
     }
 
     /** Holds a file for each fence device that is started on this node. */
-    Path devices() {
+    public Path devices() {
         return folders.run().resolve("devices");
     }
 
     /** The agents' working directory. */
-    Path work() {
+    public Path work() {
         return folders.run().resolve("work");
     }
 }

@@ -19,9 +19,9 @@ import org.quorate.model.AgentName;
  * Adds explanations to failures that agents do not explain: what is wrong, on which node, and what to type.
  * The monitor of a running DRBD resource reports degraded if it does not replicate or has no good disk.
  */
-final class ExplainedOperations implements Operations {
+public final class ExplainedOperations implements Operations {
 
-    static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
+    public static final AgentName DRBD = AgentName.ocf("linbit", "drbd");
     private static final AgentName FILESYSTEM = AgentName.ocf("heartbeat", "Filesystem");
     /** The timeout of one diagnostic command. At most three are run. */
     private static final Duration LIMIT = Duration.ofSeconds(5);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Runs one fence action on the caller's thread, once the device is free. Retries according to
  * {@code pcmk_*_retries}.
  */
-final class FenceAttempts {
+public final class FenceAttempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(FenceAttempts.class);
     /** A retry needs at least this fraction of the timeout left, as in Pacemaker's fencer. */
@@ -35,7 +35,7 @@ final class FenceAttempts {
     private final InstalledAgents catalog;
     private final DeviceSlots slots = new DeviceSlots();
 
-    FenceAttempts(AgentLauncher launcher, InstalledAgents catalog) {
+    public FenceAttempts(AgentLauncher launcher, InstalledAgents catalog) {
         this.launcher = launcher;
         this.catalog = catalog;
     }

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Announces an IPv4 address by gratuitous ARP (RFC 5227), as often as the agent does by default. */
-final class GratuitousArp {
+public final class GratuitousArp {
 
     private static final Logger LOG = LoggerFactory.getLogger(GratuitousArp.class);
     private static final int ETHERNET_BYTES = 6;
@@ -35,7 +35,7 @@ final class GratuitousArp {
     }
 
     /** Empty unless that is an Ethernet interface. */
-    static Optional<GratuitousArp> on(String nic) throws SocketException {
+    public static Optional<GratuitousArp> on(String nic) throws SocketException {
         var link = NetworkInterface.getByName(nic);
         var mac = link == null ? null : link.getHardwareAddress();
         return link == null || mac == null || mac.length != ETHERNET_BYTES
@@ -43,12 +43,12 @@ final class GratuitousArp {
                 : Optional.of(new GratuitousArp(link, mac));
     }
 
-    NetworkInterface link() {
+    public NetworkInterface link() {
         return link;
     }
 
     /** Announces in the background. */
-    void begin(NodeAddress address) {
+    public void begin(NodeAddress address) {
         Thread.ofPlatform().name("announce").daemon().start(() -> announce(address));
     }
 

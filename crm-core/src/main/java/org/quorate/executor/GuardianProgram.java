@@ -9,14 +9,14 @@ import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.membership.priority.UrgentProcess;
 
 /** How the guardian is run on this node. */
-record GuardianProgram(List<String> command, Path log) {
+public record GuardianProgram(List<String> command, Path log) {
 
-    GuardianProgram {
+    public GuardianProgram {
         command = List.copyOf(command);
     }
 
     /** The guardian that lies beside the agents' helpers. */
-    static GuardianProgram of(ExecutorSettings settings) {
+    public static GuardianProgram of(ExecutorSettings settings) {
         return of(settings, settings.folders().helpers().resolveSibling("guardian/quorate-guardian"));
     }
 

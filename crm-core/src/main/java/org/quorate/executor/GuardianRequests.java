@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Has the guardian pause, kill or resume a resource now, and waits for that. If the guardian is dead or
  * stands still, its program is run once instead. Thread-safe, for one thread per resource.
  */
-final class GuardianRequests {
+public final class GuardianRequests {
 
     private static final Logger LOG = LoggerFactory.getLogger(GuardianRequests.class);
     /** How long the guardian may take to begin. The second run then still fits the isolation budget. */
@@ -41,7 +41,7 @@ final class GuardianRequests {
     /** One run takes all requests that wait. */
     private final ReentrantLock secondRun = new ReentrantLock();
 
-    GuardianRequests(Closings closings, GuardianProgram program) {
+    public GuardianRequests(Closings closings, GuardianProgram program) {
         this.closings = closings;
         this.program = program;
     }

@@ -25,7 +25,7 @@ import org.quorate.model.Suggestion;
 import org.quorate.model.UnusableAgents;
 
 /** The agents found in this node's folders. Metadata is asked for again when the agent's file has changed. */
-final class InstalledAgents implements AgentCatalog {
+public final class InstalledAgents implements AgentCatalog {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /** How many agents are asked for their metadata at once. */
@@ -52,7 +52,7 @@ final class InstalledAgents implements AgentCatalog {
     private final Map<AgentName, Known> known = new ConcurrentHashMap<>();
     private final Semaphore permits = new Semaphore(PARALLEL, true);
 
-    InstalledAgents(AgentLauncher launcher) {
+    public InstalledAgents(AgentLauncher launcher) {
         this.launcher = launcher;
     }
 
@@ -95,7 +95,7 @@ final class InstalledAgents implements AgentCatalog {
     }
 
     /** The metadata, if the agent need not run for it. */
-    Optional<AgentMetadata> cached(AgentName name) {
+    public Optional<AgentMetadata> cached(AgentName name) {
         return Optional.ofNullable(known.get(name))
                 .filter(before -> before.file().toFile().lastModified() == before.changed().toMillis())
                 .map(Known::metadata);

@@ -27,7 +27,7 @@ import org.quorate.model.Problem;
  * file exists. Each recurring monitor makes one attempt and updates the node attribute. A failing check is
  * reported as running but degraded.
  */
-final class LocalChecks implements Operations {
+public final class LocalChecks implements Operations {
 
     /** Runs the command of a script check. Its output is not evaluated. */
     @FunctionalInterface
@@ -44,8 +44,12 @@ final class LocalChecks implements Operations {
     private final Map<String, CheckState> standings = new ConcurrentHashMap<>();
     private final Map<String, Shown> shown = new ConcurrentHashMap<>();
 
-    /** @param folder where agents keep their state */
-    LocalChecks(Path folder, Commands commands, AttributePublisher bulletin) {
+    /**
+     * Prepares the checks of this node.
+     *
+     * @param folder where agents keep their state
+     */
+    public LocalChecks(Path folder, Commands commands, AttributePublisher bulletin) {
         this.folder = folder;
         this.commands = commands;
         this.bulletin = bulletin;

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports changes of this node's addresses and links, using rtnetlink(7). */
-final class NetworkEvents implements AutoCloseable {
+public final class NetworkEvents implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NetworkEvents.class);
     /** RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR. */
@@ -23,8 +23,12 @@ final class NetworkEvents implements AutoCloseable {
 
     private volatile boolean isClosed;
 
-    /** @param changed called on a separate thread, first when listening starts; must return quickly */
-    NetworkEvents(Runnable changed) {
+    /**
+     * Prepares to listen to the kernel.
+     *
+     * @param changed called on a separate thread, first when listening starts; must return quickly
+     */
+    public NetworkEvents(Runnable changed) {
         Thread.ofPlatform().name("network-events").daemon().start(() -> listen(changed));
     }
 

@@ -4,10 +4,10 @@ import java.net.InetAddress;
 import java.util.Optional;
 
 /** An address on an interface of this node; as text {@code ADDRESS/PREFIX INTERFACE}. */
-record NodeAddress(InetAddress address, int prefix, String nic) {
+public record NodeAddress(InetAddress address, int prefix, String nic) {
 
     /** Empty if the line is malformed. */
-    static Optional<NodeAddress> parse(String line) {
+    public static Optional<NodeAddress> parse(String line) {
         int slash = line.indexOf('/');
         int blank = line.indexOf(' ');
         if (slash < 0 || blank < slash) {
@@ -22,7 +22,7 @@ record NodeAddress(InetAddress address, int prefix, String nic) {
     }
 
     /** Whether the kernel assigns it automatically. */
-    boolean isAutomatic() {
+    public boolean isAutomatic() {
         return address.isLinkLocalAddress() || address.isLoopbackAddress();
     }
 

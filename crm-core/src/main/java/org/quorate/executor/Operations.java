@@ -7,7 +7,7 @@ import org.quorate.agent.check.CheckSettings;
 import org.quorate.executor.systemd.SystemdUnits;
 
 /** Runs one operation of a resource and blocks until it ends. */
-interface Operations {
+public interface Operations {
 
     AgentOutcome run(AgentCall call, AgentRun run);
 

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * they could act after this daemon's probes. Each agent records its {@code /proc/PID/stat} line in a file
  * before it starts.
  */
-final class OrphanAgents {
+public final class OrphanAgents {
 
     private static final Logger LOG = LoggerFactory.getLogger(OrphanAgents.class);
     /** How long to wait for killed processes to exit. */
@@ -27,7 +27,7 @@ final class OrphanAgents {
     private OrphanAgents() {}
 
     /** Kills the agents and their process groups. Returns the number of agents. */
-    static int kill(Path operations) {
+    public static int kill(Path operations) {
         var killed = new ArrayList<Stat>();
         try (var records = Files.newDirectoryStream(operations)) {
             for (var record : records) {
@@ -49,7 +49,7 @@ final class OrphanAgents {
     }
 
     /** Whether the process is in the session of an agent that still runs. */
-    static boolean isOfAnAgent(Stat process, Path operations) {
+    public static boolean isOfAnAgent(Stat process, Path operations) {
         var leader = ProcessTable.stat(process.session());
         try {
             return leader.isPresent() && GuardianNotes.list(operations).stream()
@@ -70,13 +70,13 @@ final class OrphanAgents {
         }
     }
 
-    static boolean isThere(Stat stat) {
+    public static boolean isThere(Stat stat) {
         return ProcessTable.stat(stat.pid()).filter(now -> now.startTicks() == stat.startTicks())
                 .filter(now -> !now.isZombie()).isPresent();
     }
 
     /** Waits until all have exited, at most for {@link #EXIT_LIMIT}. */
-    static void awaitEnd(List<Stat> killed) {
+    public static void awaitEnd(List<Stat> killed) {
         long deadline = System.nanoTime() + EXIT_LIMIT.toNanos();
         try {
             while (killed.stream().anyMatch(OrphanAgents::isThere) && System.nanoTime() < deadline) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Manages the folder of output files. A service may keep writing to one after its agent has exited. Such
  * files are truncated, and removed once they have no writer, even if an earlier daemon created them.
  */
-final class OutputFolder {
+public final class OutputFolder {
 
     private static final Logger LOG = LoggerFactory.getLogger(OutputFolder.class);
 
@@ -33,19 +33,19 @@ final class OutputFolder {
     private final AtomicBoolean isPlanned = new AtomicBoolean();
     private volatile @Nullable ScheduledExecutorService timer;
 
-    OutputFolder(Path folder) {
+    public OutputFolder(Path folder) {
         this.folder = folder;
     }
 
     /** Opens a new output file that keeps the last {@code kept} bytes. */
-    AgentOutput open(String stream, int kept) {
+    public AgentOutput open(String stream, int kept) {
         var file = folder.resolve(Long.toHexString(number.incrementAndGet()) + "." + stream);
         inUse.add(file);
         return new AgentOutput(file, kept);
     }
 
     /** Deletes the file, unless a started service still writes to it. */
-    void close(AgentOutput output) {
+    public void close(AgentOutput output) {
         boolean isInherited = Posix.hasWriter(output.file());
         if (!isInherited) {
             AgentOutput.delete(output.file());
@@ -57,7 +57,7 @@ final class OutputFolder {
     }
 
     /** Looks after the files that services inherited, until the timer is shut down. */
-    void sweepOn(ScheduledExecutorService running) {
+    public void sweepOn(ScheduledExecutorService running) {
         timer = running;
         plan(Duration.ZERO);
     }

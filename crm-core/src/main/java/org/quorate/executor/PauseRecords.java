@@ -11,9 +11,9 @@ import org.quorate.model.ResourceId;
  * An empty file for each resource, from before it is frozen until it is resumed or killed. The guardian
  * writes them, so nothing is cached.
  */
-record PauseRecords(Path folder) {
+public record PauseRecords(Path folder) {
 
-    static PauseRecords in(Path run) throws IOException {
+    public static PauseRecords in(Path run) throws IOException {
         return new PauseRecords(Files.createDirectories(run.resolve("paused")));
     }
 

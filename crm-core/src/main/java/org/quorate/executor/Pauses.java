@@ -44,7 +44,7 @@ public final class Pauses {
     public record Listener(Consumer<ResourceId> closed, Consumer<String> broken) {}
 
     /** Runs agents for a resume. */
-    interface Agents {
+    public interface Agents {
 
         /** Queues the start. The outcome is reported before the resource's next job begins. */
         void start(AgentCall call, AgentRun run, Consumer<AgentOutcome> ended);
@@ -54,7 +54,7 @@ public final class Pauses {
     }
 
     /** The files that the daemon shares with the guardian, and the way to ask it. */
-    record Guarding(PauseRecords records, Closings closings, GuardianRequests requests) {}
+    public record Guarding(PauseRecords records, Closings closings, GuardianRequests requests) {}
 
     /** A resume that waits for the resource's start. */
     private record Resuming(AgentRun start, Consumer<Boolean> runs) {}
@@ -77,7 +77,7 @@ public final class Pauses {
     private final Map<String, Resuming> resuming = new ConcurrentHashMap<>();
     private volatile Listener listener = new Listener(_ -> {}, why -> LOG.error("{}", why));
 
-    Pauses(Guarding guarding, ResourceCgroups cgroups, ResourceTraces traces, Agents agents) {
+    public Pauses(Guarding guarding, ResourceCgroups cgroups, ResourceTraces traces, Agents agents) {
         records = guarding.records();
         closings = guarding.closings();
         closed = new ClosedResources(closings, records);
@@ -97,18 +97,18 @@ public final class Pauses {
     }
 
     /** Call before the guardian gets new orders. */
-    void expect(GuardOrders changed) {
+    public void expect(GuardOrders changed) {
         closed.expect(changed);
     }
 
     /** Call when the guardian has these orders. It may have acted on the last ones just before. */
-    void follow(GuardOrders changed) {
+    public void follow(GuardOrders changed) {
         closed.follow(changed);
         look();
     }
 
     /** Reports what is closed although its hold says that it runs, and clears up after what was given up. */
-    void look() {
+    public void look() {
         for (var resource : closings.all()) {
             if (closed.isUnnoticed(resource)) {
                 report(resource);
@@ -225,7 +225,7 @@ public final class Pauses {
      * Runs an agent call. A paused resource is killed first, but its recurring monitor is cancelled. The
      * guardian closes a resource before it acts, so a result counts if the resource is still open after it.
      */
-    AgentOutcome run(AgentCall call, AgentRun run, Operations operations) {
+    public AgentOutcome run(AgentCall call, AgentRun run, Operations operations) {
         var resource = call.resource();
         turns.now(resource, guarded(() -> admit(call, run)));
         try {

@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
  *
  * @param forks the number of processes and threads that were created since the boot
  */
-record PidCounters(long lastPid, long forks) {
+public record PidCounters(long lastPid, long forks) {
 
     /**
      * Pids are given out in a circle. With fewer forks than this part of it, the kernel has not gone round.
@@ -22,7 +22,7 @@ record PidCounters(long lastPid, long forks) {
     private static final String FORKS = "processes ";
 
     /** Empty if the kernel does not tell. */
-    static Optional<PidCounters> now() {
+    public static Optional<PidCounters> now() {
         try {
             long lastPid = number("ns_last_pid");
             return Posix.read(Path.of("/proc/stat")).lines().filter(line -> line.startsWith(FORKS))
@@ -38,12 +38,12 @@ record PidCounters(long lastPid, long forks) {
     }
 
     /** As the guardian reads it. */
-    String text() {
+    public String text() {
         return lastPid + " " + forks;
     }
 
     /** A test that every pid passes which was given out since these counters were read, up to now. */
-    LongPredicate newerPids() {
+    public LongPredicate newerPids() {
         try {
             long circle = number("pid_max");
             return now().map(later -> until(later, circle)).orElse(_ -> true);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.quorate.agent.AgentCall;
 
 /** Locates the pid files of the services that agents start. */
-final class PidFiles {
+public final class PidFiles {
 
     /** The default pid file of each agent. {@code {id}}, {@code {state}} and parameters are substituted. */
     private static final Map<String, String> USUAL = Map.of("ocf:heartbeat:anything",
@@ -32,7 +32,7 @@ final class PidFiles {
      *
      * @param state where agents keep their state files (HA_RSCTMP)
      */
-    static List<Path> of(AgentCall call, Path state) {
+    public static List<Path> of(AgentCall call, Path state) {
         var found = new ArrayList<String>();
         call.parameters().forEach((name, value) -> {
             if (name.contains("pid")) {

@@ -11,7 +11,7 @@ import org.quorate.membership.libc.BoottimeClock;
 import org.quorate.membership.libc.LibcFunction;
 
 /** The libc calls that Java lacks. All are thread-safe and non-blocking. */
-final class Posix {
+public final class Posix {
 
     private static final int O_RDONLY = 0;
     private static final int O_CLOEXEC = 0x80000;
@@ -32,17 +32,17 @@ final class Posix {
     private Posix() {}
 
     /** Time since boot, suspend included. */
-    static Duration bootTime() {
+    public static Duration bootTime() {
         return Duration.ofNanos(CLOCK.nanos());
     }
 
     /** Sends SIGKILL to a process. Returns whether it existed. */
-    static boolean kill(long pid) {
+    public static boolean kill(long pid) {
         return pid > 1 && send((int) pid);
     }
 
     /** Sends SIGKILL to a process group. Returns whether it existed. */
-    static boolean killGroup(long group) {
+    public static boolean killGroup(long group) {
         return group > 1 && send((int) -group);
     }
 
@@ -50,7 +50,7 @@ final class Posix {
         return KILL.call(whom, SIGKILL) == 0;
     }
 
-    static void close(int descriptor) {
+    public static void close(int descriptor) {
         var _ = CLOSE.call(descriptor);
     }
 
@@ -61,7 +61,7 @@ final class Posix {
      * <p>If a writer opens the file meanwhile, the kernel signals this process. By default that is SIGIO,
      * which would end it.
      */
-    static boolean hasWriter(Path file) {
+    public static boolean hasWriter(Path file) {
         try (var memory = Arena.ofConfined()) {
             int descriptor = OPEN.call(memory.allocateFrom(file.toString()).address(), O_RDONLY | O_CLOEXEC);
             if (descriptor < 0) {
@@ -75,7 +75,7 @@ final class Posix {
     }
 
     /** Reads a file of the kernel or of the run folder, with far less code than a channel runs. */
-    static String read(Path file) throws IOException {
+    public static String read(Path file) throws IOException {
         var text = new ByteArrayOutputStream();
         var part = new byte[PART_BYTES];
         try (var in = new FileInputStream(file.toFile())) {

@@ -9,10 +9,10 @@ import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
 
 /** A snapshot of this node's addresses. It lets address monitors run without a process. */
-record PresentAddresses(List<NodeAddress> all) {
+public record PresentAddresses(List<NodeAddress> all) {
 
     /** Empty if the kernel cannot be queried. The agents then check for themselves. */
-    static PresentAddresses now() {
+    public static PresentAddresses now() {
         try {
             return new PresentAddresses(Rtnetlink.addresses().stream().map(Rtnetlink.Told::address).toList());
         } catch (IOException e) {
@@ -21,19 +21,19 @@ record PresentAddresses(List<NodeAddress> all) {
     }
 
     /** Whether the resource's address is present on its interface. */
-    boolean has(AgentCall call) {
+    public boolean has(AgentCall call) {
         return !of(call).isEmpty();
     }
 
     /** The kernel's entries for the resource's address. */
-    Set<NodeAddress> of(AgentCall call) {
+    public Set<NodeAddress> of(AgentCall call) {
         var wanted = ResourceAddresses.address(call);
         return onInterface(call).filter(one -> wanted.equals(Optional.of(one.address())))
                 .collect(Collectors.toSet());
     }
 
     /** The addresses on the resource's interface, or all if it names none. */
-    Stream<NodeAddress> onInterface(AgentCall call) {
+    public Stream<NodeAddress> onInterface(AgentCall call) {
         var nic = call.parameters().getOrDefault("nic", "");
         return all.stream().filter(one -> nic.isEmpty() || nic.equals(one.nic()));
     }

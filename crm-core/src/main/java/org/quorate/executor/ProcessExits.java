@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Reports at once when a process exits, even if it is not our child. Uses pidfd_open(2) (Linux 5.3 or later)
  * and epoll(7). Thread-safe.
  */
-final class ProcessExits implements AutoCloseable {
+public final class ProcessExits implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessExits.class);
     private static final long SYS_PIDFD_OPEN = 434;
@@ -57,7 +57,7 @@ final class ProcessExits implements AutoCloseable {
      *
      * @param ended receives the pid, always on the same separate thread; must return quickly
      */
-    static Optional<ProcessExits> open(LongConsumer ended) {
+    public static Optional<ProcessExits> open(LongConsumer ended) {
         int epoll = CREATE.call(EPOLL_CLOEXEC);
         if (epoll < 0) {
             return Optional.empty();
@@ -68,7 +68,7 @@ final class ProcessExits implements AutoCloseable {
     }
 
     /** Starts watching. Returns false if the process has exited or the kernel lacks support. */
-    boolean watch(long pid) {
+    public boolean watch(long pid) {
         if (watched.containsKey(pid)) {
             return true;
         }
@@ -90,7 +90,7 @@ final class ProcessExits implements AutoCloseable {
     }
 
     /** Stops watching the process. */
-    void forget(long pid) {
+    public void forget(long pid) {
         var descriptor = watched.remove(pid);
         if (descriptor != null) {
             // Closing its only descriptor removes it from epoll.

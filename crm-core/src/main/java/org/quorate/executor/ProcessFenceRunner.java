@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs fence agents as processes, after the delays set by {@code pcmk_*} parameters. */
-final class ProcessFenceRunner implements FenceRunner {
+public final class ProcessFenceRunner implements FenceRunner {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProcessFenceRunner.class);
     /** The limit of pending requests. */
@@ -30,7 +30,7 @@ final class ProcessFenceRunner implements FenceRunner {
     private final BiConsumer<Long, FenceOutcome> report;
     private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
 
-    ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
+    public ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
         this.attempts = attempts;
         this.hosts = new HostChecks(attempts);
         this.report = report;
@@ -69,7 +69,7 @@ final class ProcessFenceRunner implements FenceRunner {
         }
     }
 
-    void cancelAll() {
+    public void cancelAll() {
         open.values().forEach(AgentRun::cancel);
     }
 

@@ -13,7 +13,7 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Reads {@code /proc}. Processes that exit meanwhile are skipped. */
-final class ProcessTable {
+public final class ProcessTable {
 
     private static final Path PROC = Path.of("/proc");
     /** The limit of processes whose children are followed. */
@@ -27,10 +27,10 @@ final class ProcessTable {
      * @param startTicks the start time in clock ticks since boot; with the pid it identifies a process
      *     uniquely
      */
-    record Stat(long pid, char state, long parent, long group, long session, long startTicks) {
+    public record Stat(long pid, char state, long parent, long group, long session, long startTicks) {
 
         /** The command name in the second field may hold blanks and parentheses: count from the last one. */
-        static Optional<Stat> parse(String line) {
+        public static Optional<Stat> parse(String line) {
             int close = line.lastIndexOf(')');
             int open = line.indexOf(' ');
             if (close < 0 || open < 0) {
@@ -49,12 +49,12 @@ final class ProcessTable {
             }
         }
 
-        boolean isZombie() {
+        public boolean isZombie() {
             return state == 'Z' || state == 'X';
         }
     }
 
-    static Optional<Stat> stat(long pid) {
+    public static Optional<Stat> stat(long pid) {
         try {
             return Stat.parse(Posix.read(PROC.resolve(pid + "/stat")));
         } catch (IOException e) {
@@ -63,7 +63,7 @@ final class ProcessTable {
     }
 
     /** The program name of a process, at most 15 characters; empty if it has exited. */
-    static String name(long pid) {
+    public static String name(long pid) {
         try {
             return Files.readString(PROC.resolve(pid + "/comm"), StandardCharsets.ISO_8859_1).strip();
         } catch (IOException e) {
@@ -77,7 +77,7 @@ final class ProcessTable {
     }
 
     /** The processes whose pids pass the test, but no zombies. The others are not read. */
-    static List<Stat> among(LongPredicate pids) {
+    public static List<Stat> among(LongPredicate pids) {
         return Stream.ofNullable(PROC.toFile().list()).flatMap(Stream::of)
                 .filter(name -> Character.isDigit(name.charAt(0))).mapToLong(Long::parseLong).filter(pids)
                 .mapToObj(ProcessTable::stat).flatMap(Optional::stream).filter(stat -> !stat.isZombie())
@@ -85,7 +85,7 @@ final class ProcessTable {
     }
 
     /** These pids and their descendants. Empty if the kernel lists no children, or they are too many. */
-    static Optional<Set<Long>> families(List<Long> ancestors) {
+    public static Optional<Set<Long>> families(List<Long> ancestors) {
         var found = new HashSet<>(ancestors);
         var next = new ArrayDeque<>(ancestors);
         while (!next.isEmpty() && found.size() <= LARGEST_FAMILY) {
@@ -108,7 +108,7 @@ final class ProcessTable {
     }
 
     /** The environment a process was started with; empty when it may not be read. */
-    static List<String> environment(long pid) {
+    public static List<String> environment(long pid) {
         try {
             return List.of(Files.readString(PROC.resolve(pid + "/environ"), StandardCharsets.ISO_8859_1)
                     .split("\0"));

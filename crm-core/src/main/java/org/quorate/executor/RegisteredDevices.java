@@ -20,7 +20,7 @@ import org.quorate.agent.FenceOutcome;
  *
  * <p>Registrations are files in the run folder, so they survive a daemon restart but not a reboot.
  */
-final class RegisteredDevices {
+public final class RegisteredDevices {
 
     /** An operation parameter that is not passed to the fence agent. */
     private static final String CHECK_LEVEL = "OCF_CHECK_LEVEL";
@@ -31,13 +31,13 @@ final class RegisteredDevices {
     private final Path folder;
     private final FenceAttempts attempts;
 
-    RegisteredDevices(Path folder, FenceAttempts attempts) {
+    public RegisteredDevices(Path folder, FenceAttempts attempts) {
         this.folder = folder;
         this.attempts = attempts;
     }
 
     /** Runs an operation of the device, on the caller's thread. */
-    AgentOutcome run(AgentCall call, AgentRun run) {
+    public AgentOutcome run(AgentCall call, AgentRun run) {
         var mark = folder.resolve(call.resource() + ".device");
         return switch (call.action()) {
             case START -> start(call, mark, run);

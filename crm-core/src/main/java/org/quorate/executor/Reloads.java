@@ -20,7 +20,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.model.AgentName;
 
 /** Adds reload support to operations, based on the agents' metadata. */
-final class Reloads implements Operations {
+public final class Reloads implements Operations {
 
     /** How long a finished start waits for the metadata. */
     private static final Duration METADATA_WAIT = Duration.ofSeconds(1);
@@ -33,7 +33,7 @@ final class Reloads implements Operations {
     private final Map<AgentName, CompletableFuture<Optional<AgentMetadata>>> asked;
     private final Set<AgentName> planned = ConcurrentHashMap.newKeySet();
 
-    Reloads(Operations operations, InstalledAgents catalog, ScheduledExecutorService timer) {
+    public Reloads(Operations operations, InstalledAgents catalog, ScheduledExecutorService timer) {
         this.timer = timer;
         asked = new ConcurrentHashMap<>();
         this.operations = operations;
@@ -41,7 +41,7 @@ final class Reloads implements Operations {
     }
 
     /** Fetches the reloadable parameters while the agent runs. A start waits for them. */
-    Supplier<SortedSet<String>> ask(AgentCall call) {
+    public Supplier<SortedSet<String>> ask(AgentCall call) {
         boolean isStarted = switch (call.action()) {
             case START, MIGRATE_FROM, RELOAD_AGENT -> true;
             default -> false;

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * They are recorded for the guardian, which removes them without the agents. Thread-safe, if each resource
  * runs one agent at a time.
  */
-final class ResourceAddresses {
+public final class ResourceAddresses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceAddresses.class);
 
@@ -145,7 +145,7 @@ final class ResourceAddresses {
     }
 
     /** The configured address, if the agent is a known address agent. */
-    static Optional<InetAddress> address(AgentCall call) {
+    public static Optional<InetAddress> address(AgentCall call) {
         var value = call.parameters().get(PARAMETERS.getOrDefault(call.agent().toString(), ""));
         return Optional.ofNullable(value).flatMap(text -> literal(text.split("/", 2)[0]));
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * One control group per resource ({@code quorate/TOKEN/RESOURCE} in cgroup v2). A process cannot leave it by
  * detaching. Without cgroup v2 or write permission there are no groups, and only environment marks are used.
  */
-final class ResourceCgroups {
+public final class ResourceCgroups {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceCgroups.class);
 
@@ -35,7 +35,7 @@ final class ResourceCgroups {
         this.whyNone = whyNone;
     }
 
-    static ResourceCgroups none() {
+    public static ResourceCgroups none() {
         return new ResourceCgroups(null, "its settings say tracking = marks");
     }
 
@@ -45,7 +45,7 @@ final class ResourceCgroups {
     }
 
     /** Creates this node's cgroup folder if the kernel allows it. */
-    static ResourceCgroups open(String nodeToken) {
+    public static ResourceCgroups open(String nodeToken) {
         var root = CgroupMount.find();
         if (root.isEmpty()) {
             return new ResourceCgroups(null, "cgroup v2 is not mounted");
@@ -70,7 +70,7 @@ final class ResourceCgroups {
     }
 
     /** The resource's control group, created on demand. If that fails, so does entering it. */
-    Optional<Path> of(String resource) {
+    public Optional<Path> of(String resource) {
         if (folder == null) {
             return Optional.empty();
         }
@@ -87,16 +87,16 @@ final class ResourceCgroups {
     }
 
     /** The parent folder of the groups, for the guardian. */
-    Optional<Path> folder() {
+    public Optional<Path> folder() {
         return Optional.ofNullable(folder);
     }
 
-    Set<Long> processes(String resource) {
+    public Set<Long> processes(String resource) {
         return folder == null ? Set.of() : members(folder.resolve(resource));
     }
 
     /** Why resources cannot be frozen; empty if they can. */
-    Optional<String> obstacleToFreezing() {
+    public Optional<String> obstacleToFreezing() {
         if (folder == null) {
             return Optional.of(whyNone);
         }
@@ -106,7 +106,7 @@ final class ResourceCgroups {
     }
 
     /** Moves a process into the resource's group. Returns false if the kernel refuses. */
-    boolean takeIn(String resource, long pid) {
+    public boolean takeIn(String resource, long pid) {
         try {
             var group = of(resource).orElseThrow(() -> new IOException("there is none"));
             Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid), StandardOpenOption.WRITE);
@@ -119,7 +119,7 @@ final class ResourceCgroups {
     }
 
     /** Whether a process that entered the resource's group would freeze. */
-    boolean isFreezing(String resource) {
+    public boolean isFreezing(String resource) {
         if (folder == null) {
             return false;
         }
@@ -131,11 +131,11 @@ final class ResourceCgroups {
         }
     }
 
-    int kill(String resource) {
+    public int kill(String resource) {
         return folder == null ? 0 : killGroup(folder.resolve(resource));
     }
 
-    int killAll() {
+    public int killAll() {
         if (folder == null) {
             return 0;
         }
@@ -151,14 +151,14 @@ final class ResourceCgroups {
     }
 
     /** Removes the resource's group if it is empty. No agent of the resource may be about to enter it. */
-    void removeIfEmpty(String resource) {
+    public void removeIfEmpty(String resource) {
         if (folder != null) {
             remove(folder.resolve(resource));
         }
     }
 
     /** Removes this node's groups that are empty. */
-    void removeEmpty() {
+    public void removeEmpty() {
         if (folder == null) {
             return;
         }

@@ -27,7 +27,7 @@ public final class ResourceProcesses {
     private final ResourceCgroups cgroups;
     private final ResourceTraces traces;
 
-    ResourceProcesses(String nodeToken, ResourceCgroups cgroups, ResourceTraces traces) {
+    public ResourceProcesses(String nodeToken, ResourceCgroups cgroups, ResourceTraces traces) {
         marked = new MarkedProcesses(nodeToken);
         this.cgroups = cgroups;
         this.traces = traces;
@@ -79,7 +79,7 @@ public final class ResourceProcesses {
     }
 
     /** The resource's top-level processes: those whose parent does not belong to it. */
-    List<Long> leaders(String resource) {
+    public List<Long> leaders(String resource) {
         var all = cgroups.folder().isPresent() ? cgroups.processes(resource) : marked.of(resource);
         var pids = new HashSet<>(all);
         pids.addAll(traces.detached(resource));

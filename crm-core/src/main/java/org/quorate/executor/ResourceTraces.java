@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * Records what resources set up on this node while their agents run, so that the guardian can
  * remove it without the agents. Thread-safe, if each resource runs one agent at a time.
  */
-final class ResourceTraces {
+public final class ResourceTraces {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceTraces.class);
 
@@ -36,7 +36,7 @@ final class ResourceTraces {
     }
 
     /** Loads the records of an earlier daemon. Its agents must have exited. */
-    static ResourceTraces open(ExecutorSettings settings) throws IOException {
+    public static ResourceTraces open(ExecutorSettings settings) throws IOException {
         return new ResourceTraces(settings.folders().run(), settings.folders().agentState());
     }
 
@@ -47,7 +47,7 @@ final class ResourceTraces {
     }
 
     /** Runs an agent and records its effects. The agent is not run if recording is impossible. */
-    AgentOutcome watch(AgentCall call, Supplier<AgentOutcome> agent) {
+    public AgentOutcome watch(AgentCall call, Supplier<AgentOutcome> agent) {
         boolean mayBringUp = mayBringUp(call);
         if (mayBringUp) {
             try {
@@ -87,7 +87,7 @@ final class ResourceTraces {
         return outcome;
     }
 
-    static boolean mayBringUp(AgentCall call) {
+    public static boolean mayBringUp(AgentCall call) {
         return switch (call.action()) {
             case START, PROMOTE, MIGRATE_FROM, RELOAD, RELOAD_AGENT ->
                 !call.agent().standard().equals("stonith");
@@ -96,21 +96,21 @@ final class ResourceTraces {
     }
 
     /** Whether the resource is active, in any role, even if degraded or failed while promoted. */
-    static boolean isActive(ExitCode code) {
+    public static boolean isActive(ExitCode code) {
         return code.isHealthy() || code == ExitCode.FAILED_PROMOTED;
     }
 
-    Unkillables unkillables() {
+    public Unkillables unkillables() {
         return unkillables;
     }
 
     /** Call when the guardian has killed the resource, and so has removed its addresses and their record. */
-    void killed(String resource) {
+    public void killed(String resource) {
         addresses.removed(resource);
     }
 
     /** Records the process in the pid file of a start whose agent has just ended. */
-    void recordServices(String resource) {
+    public void recordServices(String resource) {
         try {
             services.record(resource);
         } catch (IOException e) {
@@ -119,7 +119,7 @@ final class ResourceTraces {
     }
 
     /** Records the process in a running resource's pid file, if the recorded one has ended. */
-    void readPidFiles(AgentCall call) {
+    public void readPidFiles(AgentCall call) {
         try {
             services.found(call);
         } catch (IOException e) {
@@ -128,23 +128,23 @@ final class ResourceTraces {
     }
 
     /** Announces the IPv4 addresses of a resource, and returns the others. */
-    List<NodeAddress> announceAddresses(String resource) {
+    public List<NodeAddress> announceAddresses(String resource) {
         addresses.announce(resource);
         return addresses.version6(resource);
     }
 
     /** Whether a pause takes addresses from the resource. */
-    boolean hasAddresses(AgentCall call) {
+    public boolean hasAddresses(AgentCall call) {
         return addresses.has(call);
     }
 
     /** The services that left their agents' session, marks and control group, and still run. */
-    Set<Long> detached(Predicate<String> resources) {
+    public Set<Long> detached(Predicate<String> resources) {
         return services.running(resources);
     }
 
     /** The pids of the running detached services of one resource. */
-    Set<Long> detached(String resource) {
+    public Set<Long> detached(String resource) {
         return services.running(resource);
     }
 }

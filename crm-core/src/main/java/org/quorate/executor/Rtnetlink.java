@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Manages this node's addresses through rtnetlink(7), because starting a command may take longer than the
  * isolation budget. Thread-safe and non-blocking.
  */
-final class Rtnetlink {
+public final class Rtnetlink {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rtnetlink.class);
 
@@ -59,14 +59,14 @@ final class Rtnetlink {
      * @param isLasting whether it is permanent; DHCP and autoconfigured addresses have a lifetime
      * @param told the body of the kernel's message, which also identifies the address in a request
      */
-    record Told(NodeAddress address, boolean isLasting, ByteBuffer told) {}
+    public record Told(NodeAddress address, boolean isLasting, ByteBuffer told) {}
 
     /** The state of a network interface. It is up only while it has a link. */
-    enum Link {
+    public enum Link {
         UP, DOWN, MISSING
     }
 
-    static Link link(String name) throws IOException {
+    public static Link link(String name) throws IOException {
         var bytes = name.getBytes(StandardCharsets.UTF_8);
         if (bytes.length >= LONGEST_NAME) {
             return Link.MISSING;
@@ -85,14 +85,14 @@ final class Rtnetlink {
     }
 
     /** All addresses of this node. */
-    static List<Told> addresses() throws IOException {
+    public static List<Told> addresses() throws IOException {
         try (var kernel = new NetlinkSocket()) {
             return kernel.addresses();
         }
     }
 
     /** Removes those of the addresses that are present, and returns them. */
-    static List<Told> remove(Set<NodeAddress> meant) throws IOException {
+    public static List<Told> remove(Set<NodeAddress> meant) throws IOException {
         try (var kernel = new NetlinkSocket()) {
             var removed = new ArrayList<Told>();
             for (var told : kernel.addresses()) {
@@ -120,7 +120,7 @@ final class Rtnetlink {
     }
 
     /** Adds an IPv4 address to the interface with that index. Returns false if the kernel refuses. */
-    static boolean add(NodeAddress address, int link) throws IOException {
+    public static boolean add(NodeAddress address, int link) throws IOException {
         var ip = address.address().getAddress();
         var broadcast = ByteBuffer.allocate(4).putInt(ByteBuffer.wrap(ip).getInt() | -1 >>> address.prefix())
                 .array();

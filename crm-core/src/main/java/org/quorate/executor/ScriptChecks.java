@@ -16,7 +16,7 @@ import org.quorate.agent.check.Subject.Script;
 import org.quorate.model.ShellWord;
 
 /** Runs the scripts of checks like agents: in their own session, killed on timeout, with limited output. */
-record ScriptChecks(AgentLauncher launcher) implements LocalChecks.Commands {
+public record ScriptChecks(AgentLauncher launcher) implements LocalChecks.Commands {
 
     private static final String AS_USER = "exec setpriv --reuid \"$0\" --regid \"$(id -g \"$0\")\""
             + " --init-groups /bin/sh -c \"$1\"";

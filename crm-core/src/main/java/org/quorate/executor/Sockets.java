@@ -4,7 +4,7 @@ import java.lang.foreign.MemorySegment;
 import org.quorate.membership.libc.LibcFunction;
 
 /** Netlink and packet sockets, which Java lacks. All calls are non-blocking. */
-final class Sockets {
+public final class Sockets {
 
     private static final int SOCK_RAW_CLOEXEC = 3 | 0x80000;
     private static final int MSG_DONTWAIT = 0x40;
@@ -16,17 +16,17 @@ final class Sockets {
     private Sockets() {}
 
     /** Returns the descriptor, or a negative number on failure. */
-    static int open(int family) {
+    public static int open(int family) {
         return SOCKET.call(family, SOCK_RAW_CLOEXEC, 0);
     }
 
     /** Returns whether it succeeded. */
-    static boolean bind(int socket, MemorySegment address) {
+    public static boolean bind(int socket, MemorySegment address) {
         return BIND.call(socket, address.address(), address.byteSize()) == 0;
     }
 
     /** Returns whether the whole message was sent. */
-    static boolean send(int socket, MemorySegment message) {
+    public static boolean send(int socket, MemorySegment message) {
         return transfer(SEND, socket, message) == message.byteSize();
     }
 

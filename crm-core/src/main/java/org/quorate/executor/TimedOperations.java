@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Applies {@link OperationTimes} to operations. Until a monitor's first run is due, it reports the result of
  * the preceding start or promotion, so no transition waits for that run. Thread-safe.
  */
-final class TimedOperations implements Operations {
+public final class TimedOperations implements Operations {
 
     private static final Logger LOG = LoggerFactory.getLogger(TimedOperations.class);
 
@@ -30,7 +30,7 @@ final class TimedOperations implements Operations {
     /** When a resource's last action succeeded, and the code that a monitor would return. */
     private record BroughtUp(Instant at, Duration bootTime, ExitCode state) {}
 
-    TimedOperations(InstantSource clock, Operations operations) {
+    public TimedOperations(InstantSource clock, Operations operations) {
         this.clock = clock;
         this.operations = operations;
     }
@@ -83,7 +83,7 @@ final class TimedOperations implements Operations {
     }
 
     /** The time until the next run of a recurring monitor. */
-    Duration rest(AgentCall call) {
+    public Duration rest(AgentCall call) {
         var first = untilFirst(call);
         return first.isPositive()
                 ? first

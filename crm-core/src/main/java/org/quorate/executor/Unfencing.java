@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>A node that was fenced since then is not unfenced until it reboots. It may still hold unwritten data, or
  * write late. The file names the node's last fencing at that time, so no two machines' clocks are compared.
  */
-final class Unfencing {
+public final class Unfencing {
 
     private static final Logger LOG = LoggerFactory.getLogger(Unfencing.class);
 
@@ -38,13 +38,13 @@ final class Unfencing {
     private final Path folder;
     private final FenceAttempts attempts;
 
-    Unfencing(Path folder, FenceAttempts attempts) {
+    public Unfencing(Path folder, FenceAttempts attempts) {
         this.folder = folder;
         this.attempts = attempts;
     }
 
     /** Unfences this node if needed. Returns the reason if the call must not run here. */
-    Optional<String> refusal(AgentCall call, AgentRun run) {
+    public Optional<String> refusal(AgentCall call, AgentRun run) {
         for (var device : call.admission().devices()) {
             if (isNeeded(device)) {
                 var refusal = unfence(call, device, run);

@@ -23,14 +23,14 @@ import org.quorate.node.isolation.Hold;
  * Tracks the active resources that only their agent or a machine reset stops for certain. The watchdog is
  * armed before the first one starts, and until the last one has stopped. Thread-safe.
  */
-final class Unkillables {
+public final class Unkillables {
 
     /**
      * The watchdog, and the resources that need it.
      *
      * @param needs called with the resource id for each action; must be quick
      */
-    record Reliance(Watchdog watchdog, Function<String, NeedsReset> needs) {}
+    public record Reliance(Watchdog watchdog, Function<String, NeedsReset> needs) {}
 
     private final Path notes;
     private final Set<String> up = new TreeSet<>();
@@ -47,7 +47,7 @@ final class Unkillables {
         GuardianNotes.list(notes).forEach(file -> up.add(file.getFileName().toString()));
     }
 
-    synchronized void relyOn(Reliance on) throws IOException {
+    public synchronized void relyOn(Reliance on) throws IOException {
         reliance = Optional.of(on);
         if (up.isEmpty()) {
             on.watchdog().disarm();
@@ -108,7 +108,7 @@ final class Unkillables {
     }
 
     /** Moves the watchdog's deadline. Call it after the guardian has the orders. */
-    synchronized void follow(GuardOrders changed) throws IOException {
+    public synchronized void follow(GuardOrders changed) throws IOException {
         boolean areHoldsNew = !orders.map(GuardOrders::holds).equals(Optional.of(changed.holds()));
         orders = Optional.of(changed);
         if (areHoldsNew) {
@@ -149,7 +149,7 @@ final class Unkillables {
      *
      * @throws IOException if it cannot be armed
      */
-    void add(String resource) throws IOException {
+    public void add(String resource) throws IOException {
         var answer = new CompletableFuture<Arming>();
         boolean isNew;
         synchronized (this) {

@@ -29,7 +29,7 @@ public final class Validations {
     private final AgentCatalog catalog;
     private final Semaphore permits = new Semaphore(AT_ONCE, true);
 
-    Validations(AgentLauncher launcher, AgentCatalog catalog) {
+    public Validations(AgentLauncher launcher, AgentCatalog catalog) {
         this.launcher = launcher;
         this.catalog = catalog;
     }

@@ -63,7 +63,7 @@ public record Extras(SortedMap<String, String> attributes, List<OpaqueElement> e
         return withLayout(layout.withOrder(list, names));
     }
 
-    boolean hasOrder() {
+    public boolean hasOrder() {
         return !layout.orders().isEmpty();
     }
 

@@ -21,7 +21,7 @@ public final class Fall {
     }
 
     /** What is wrong with the operation's setting; empty if nothing is. */
-    static Optional<String> problem(Operation operation) {
+    public static Optional<String> problem(Operation operation) {
         var text = operation.params().values().get(NAME);
         if (text == null) {
             return Optional.empty();

@@ -30,7 +30,7 @@ public final class Instances {
     }
 
     /** The value of {@code clone-max}, even if it is too large; 0 if it is not set. */
-    static int configured(Clone clone) {
+    public static int configured(Clone clone) {
         return number(clone, "clone-max");
     }
 

@@ -119,7 +119,7 @@ public record Layout(SortedMap<String, List<String>> orders, SortedMap<String, S
     }
 
     /** Merges in the layout of a newer definition of the same object. The newer entries win. */
-    Layout updated(Layout newer) {
+    public Layout updated(Layout newer) {
         return new Layout(newer.orders.isEmpty() ? orders : newer.orders,
                 newer.spellings.isEmpty() ? spellings : newer.spellings,
                 newer.ids.isEmpty() ? ids : newer.ids, newer.comments.isEmpty() ? comments : newer.comments);

@@ -40,7 +40,7 @@ public record OperationTimes(Duration delay, Optional<Instant> origin) {
     }
 
     /** An instant, or a time of day such as {@code 02:00}; UTC where no offset is given. */
-    static Optional<Instant> parseOrigin(String text) {
+    public static Optional<Instant> parseOrigin(String text) {
         return Instants.parse(text).or(() -> Instants.parse("1970-01-01 " + text));
     }
 

@@ -23,7 +23,7 @@ public final class Part {
     }
 
     /** The default order for a primitive. All operations count as one part. */
-    static List<String> ofPrimitive(List<NvSet> params, List<NvSet> meta, List<NvSet> utilization,
+    public static List<String> ofPrimitive(List<NvSet> params, List<NvSet> meta, List<NvSet> utilization,
             List<Operation> operations, Extras extras) {
         var parts = sets(params.size(), meta.size(), utilization.size());
         if (!operations.isEmpty() || extras.element(OPERATIONS).isPresent()) {

@@ -21,7 +21,7 @@ public final class SealedValues {
     }
 
     /** All agent parameters, in the order of the configuration. */
-    static Stream<Place> places(Configuration configuration) {
+    public static Stream<Place> places(Configuration configuration) {
         return configuration.resources().stream().flatMap(resource -> switch (resource) {
             case Resource.Primitive primitive ->
                 places(primitive, "primitive", primitive.params(), primitive.operations());

@@ -48,7 +48,7 @@ public record Access(boolean isAclConfirmed, SortedMap<String, Token> tokens, Op
 
     public record Revoke(String name) implements Change {}
 
-    static Applied changed(ClusterState state, Change change) {
+    public static Applied changed(ClusterState state, Change change) {
         var now = state.cib().access();
         var tokens = new TreeMap<>(now.tokens);
         return switch (change) {

@@ -50,7 +50,7 @@ public final class Allowances {
         return state.hasGraces() && FeatureLevel.of(state) >= FeatureLevel.ALLOWANCES;
     }
 
-    static Applied asked(ClusterState state, Command.AllowanceAsked asked) {
+    public static Applied asked(ClusterState state, Command.AllowanceAsked asked) {
         var node = state.nodes().get(asked.node());
         if (!arePossible(state) || node == null || !node.isMember()
                 || !node.incarnation().equals(asked.incarnation())) {

@@ -15,23 +15,23 @@ public record Applied(ClusterState state, Outcome outcome, Weight weight) {
         RELEVANT, NOTED
     }
 
-    static Applied relevant(ClusterState state) {
+    public static Applied relevant(ClusterState state) {
         return new Applied(state, new Outcome.Accepted(state.position().index()), Weight.RELEVANT);
     }
 
-    static Applied noted(ClusterState state) {
+    public static Applied noted(ClusterState state) {
         return new Applied(state, new Outcome.Accepted(state.position().index()), Weight.NOTED);
     }
 
-    static Applied duplicate(ClusterState state) {
+    public static Applied duplicate(ClusterState state) {
         return new Applied(state, new Outcome.Duplicate(), Weight.NOTED);
     }
 
-    static Applied refused(ClusterState state, String path, String message) {
+    public static Applied refused(ClusterState state, String path, String message) {
         return refused(state, List.of(new Problem(path, message)));
     }
 
-    static Applied refused(ClusterState state, List<Problem> problems) {
+    public static Applied refused(ClusterState state, List<Problem> problems) {
         return new Applied(state, new Outcome.Refused(problems), Weight.NOTED);
     }
 }

@@ -173,7 +173,8 @@ public final class Attributes {
     }
 
     /** The node's attributes after a command. The command's delay is stored for those that it sets. */
-    static SortedMap<String, String> after(ClusterState state, NodeStatus node, Command.SetAttributes set) {
+    public static SortedMap<String, String> after(ClusterState state, NodeStatus node,
+            Command.SetAttributes set) {
         var changed = new TreeMap<>(node.attributes());
         set.values().forEach((name, value) -> {
             var before = node.attributes().getOrDefault(name, "");

@@ -32,7 +32,7 @@ public final class Claims {
     }
 
     /** Whether a node on which the resource is promoted is always an owner. */
-    static boolean isOwnedWherePromoted(ClusterState state, ResourceId resource) {
+    public static boolean isOwnedWherePromoted(ClusterState state, ResourceId resource) {
         return isOfPromotion(state, resource) || hasExclusivePromotion(state, resource);
     }
 

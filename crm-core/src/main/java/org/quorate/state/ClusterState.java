@@ -81,7 +81,7 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters);
     }
 
-    ClusterState withNodes(SortedMap<NodeName, NodeStatus> changed) {
+    public ClusterState withNodes(SortedMap<NodeName, NodeStatus> changed) {
         return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters);
     }
 

@@ -32,7 +32,7 @@ public record Failures(int count, OpRecord last, int inARow) {
     }
 
     /** The place of a new failure in its row. A changed definition begins a new row. */
-    static int inARow(ResourceOnNode known, String key, OpRecord failure) {
+    public static int inARow(ResourceOnNode known, String key, OpRecord failure) {
         var start = known.operations().getOrDefault("start_0", known.operations().get("monitor_0"));
         var same = known.failures().get(key);
         if ((start != null && known.activity() instanceof Activity.Active

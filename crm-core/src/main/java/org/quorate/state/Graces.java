@@ -39,7 +39,7 @@ public final class Graces {
                 || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
     }
 
-    static Applied turnedOn(ClusterState state) {
+    public static Applied turnedOn(ClusterState state) {
         if (state.hasGraces()) {
             return Applied.duplicate(state);
         }
@@ -110,7 +110,7 @@ public final class Graces {
         return status != null && !status.isMember();
     }
 
-    static Applied noted(ClusterState state, Command.SilenceNoted noted) {
+    public static Applied noted(ClusterState state, Command.SilenceNoted noted) {
         var node = state.nodes().get(noted.node());
         if (!state.hasGraces() || node == null || node.isMember() || node.changedAt() != noted.since()) {
             return Applied.duplicate(state);
@@ -129,7 +129,7 @@ public final class Graces {
     }
 
     /** Marks the lost owners that the adopted transition takes a resource from, or fences. */
-    static ClusterState forfeited(ClusterState before) {
+    public static ClusterState forfeited(ClusterState before) {
         var state = before;
         for (var action : before.hasGraces() ? before.progress().transition().actions() : List.<Action>of()) {
             if (before.progress().hasEnded(action)) {
@@ -167,7 +167,7 @@ public final class Graces {
                 && !isForfeited(state, resource, node);
     }
 
-    static boolean isForfeited(ClusterState state, ResourceId resource, NodeName node) {
+    public static boolean isForfeited(ClusterState state, ResourceId resource, NodeName node) {
         return state.resource(resource).owners().stream()
                 .anyMatch(owner -> owner.node().equals(node) && owner.terms().isForfeited());
     }

@@ -22,7 +22,7 @@ public enum Guard {
     }
 
     /** Whether the guardian alone can end the resource. */
-    boolean isEndedByKilling() {
+    public boolean isEndedByKilling() {
         return this == PAUSE || this == STOP;
     }
 
@@ -32,7 +32,7 @@ public enum Guard {
     }
 
     /** The one of the two that leaves a resource alone for longer, or ends it more gently. */
-    Guard orGentler(Guard other) {
+    public Guard orGentler(Guard other) {
         return gentleness() > other.gentleness() ? this : other;
     }
 

@@ -72,7 +72,7 @@ public final class InFlight {
     }
 
     /** Whether a decision must know the result of this work. */
-    static boolean changesSomething(Work work) {
+    public static boolean changesSomething(Work work) {
         return switch (work) {
             case Work.Run run -> run.task() != Work.Task.MONITOR && run.task() != Work.Task.NOTIFY;
             case Work.Cancel _ -> false;

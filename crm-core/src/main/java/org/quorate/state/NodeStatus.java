@@ -52,7 +52,7 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
         return new NodeStatus(incarnation, life, presence, traits, changed, since, changedAt, longestHold);
     }
 
-    NodeStatus holdingUpTo(Duration hold) {
+    public NodeStatus holdingUpTo(Duration hold) {
         return hold.compareTo(longestHold) <= 0
                 ? this
                 : new NodeStatus(incarnation, life, presence, traits, attributes, since, changedAt, hold);

@@ -36,7 +36,7 @@ public record OtherOwner(ResourceId resource, PossibleOwner owner, ActionId sinc
     }
 
     /** The owners that may have another instance promoted, including a removed instance. */
-    static List<OtherOwner> promoted(ClusterState state, ResourceId instance) {
+    public static List<OtherOwner> promoted(ClusterState state, ResourceId instance) {
         var others = new ArrayList<OtherOwner>();
         var prefix = instance.resource() + ":";
         state.resources().forEach((id, status) -> {

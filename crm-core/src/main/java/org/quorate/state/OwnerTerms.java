@@ -32,7 +32,7 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
     }
 
     /** Terms that the owner is known to obey, or learns of with its claim. */
-    static OwnerTerms agreed(Terms terms, boolean isUnbound) {
+    public static OwnerTerms agreed(Terms terms, boolean isUnbound) {
         return new OwnerTerms(terms.takeoverWait(), terms.grace(), isUnbound, Optional.of(terms), 0,
                 Duration.ZERO, false);
     }
@@ -47,12 +47,12 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
     }
 
     /** Whether a claim on these terms may have run without asking the voters. */
-    boolean mayNotHaveAsked() {
+    public boolean mayNotHaveAsked() {
         return newest.isEmpty() ? isEndless() : wasUnbound;
     }
 
     /** Offers other terms at {@code index}. The others' side only grows. */
-    OwnerTerms offering(Terms wanted, boolean isUnbound, long index) {
+    public OwnerTerms offering(Terms wanted, boolean isUnbound, long index) {
         boolean isSettled = takeoverWait.equals(wanted.takeoverWait()) && wasUnbound == isUnbound;
         if (newest.equals(Optional.of(wanted))
                 && (isSettled || (changedAt > 0 && (wasUnbound || !isUnbound)))) {
@@ -63,7 +63,7 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
     }
 
     /** The terms that a later incarnation takes over at {@code index}, with another wait. */
-    OwnerTerms inherited(Duration wait, long index) {
+    public OwnerTerms inherited(Duration wait, long index) {
         return new OwnerTerms(wait, grace, wasUnbound, newest, index, Duration.ZERO, isForfeited);
     }
 
@@ -71,11 +71,11 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
         return new OwnerTerms(wait, grace, wasUnbound, newest, changedAt, silence, isForfeited);
     }
 
-    OwnerTerms withSilence(Duration changed) {
+    public OwnerTerms withSilence(Duration changed) {
         return new OwnerTerms(takeoverWait, grace, wasUnbound, newest, changedAt, changed, isForfeited);
     }
 
-    OwnerTerms forfeited() {
+    public OwnerTerms forfeited() {
         return new OwnerTerms(takeoverWait, grace, wasUnbound, newest, changedAt, silence, true);
     }
 }

@@ -37,7 +37,7 @@ public final class Owners {
      * The isolation that this incarnation reported. It does not cover an incoming migration, which may arrive
      * before the daemon knows of it or has armed a watchdog.
      */
-    static Isolation isolationOf(ClusterState state, Run run) {
+    public static Isolation isolationOf(ClusterState state, Run run) {
         if (run.task() == Work.Task.MIGRATE_FROM) {
             return Isolation.ARRIVING;
         }
@@ -55,7 +55,7 @@ public final class Owners {
     }
 
     /** Applies a successful start or migrate_from. The node's usual isolation now covers the resource. */
-    static ResourceStatus arrived(ClusterState state, Run run, ActionId by) {
+    public static ResourceStatus arrived(ClusterState state, Run run, ActionId by) {
         var status = withoutCleared(state, run, by);
         var node = state.nodes().get(run.node());
         return status.withOwners(status.owners().stream()
@@ -77,7 +77,7 @@ public final class Owners {
     }
 
     /** Adds an owner, or renews the grant of the same incarnation; never shortens its wait. */
-    static ResourceStatus granted(ResourceStatus status, PossibleOwner owner) {
+    public static ResourceStatus granted(ResourceStatus status, PossibleOwner owner) {
         var owners = new ArrayList<PossibleOwner>();
         var grant = owner;
         for (var known : status.owners()) {
@@ -110,7 +110,7 @@ public final class Owners {
      * Grants an adopted claim. The target of a migration stays unprotected, because its daemon may learn of
      * neither the arrival nor this claim.
      */
-    static ResourceStatus adopted(ResourceStatus status, PossibleOwner owner) {
+    public static ResourceStatus adopted(ResourceStatus status, PossibleOwner owner) {
         boolean isArriving = status.owners().stream()
                 .anyMatch(known -> known.isolation() == Isolation.ARRIVING
                         && known.is(owner.node(), owner.incarnation()));
@@ -118,7 +118,7 @@ public final class Owners {
     }
 
     /** Records a promotion that the cluster did not schedule. */
-    static ResourceStatus promoted(ClusterState state, ResourceId resource, PossibleOwner owner) {
+    public static ResourceStatus promoted(ClusterState state, ResourceId resource, PossibleOwner owner) {
         var status = state.resource(resource);
         return Claims.hasExclusivePromotion(state, resource)
                 ? promoted(status, owner)
@@ -126,7 +126,7 @@ public final class Owners {
     }
 
     /** Records the possible promotion of a globally unique instance. The grant of its start is kept. */
-    static ResourceStatus promoted(ResourceStatus status, PossibleOwner promoting) {
+    public static ResourceStatus promoted(ResourceStatus status, PossibleOwner promoting) {
         var promotion = new PossibleOwner.Promotion(promoting.grantedBy(), promoting.grantedAt());
         var owner = status.owners().stream()
                 .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
@@ -139,7 +139,7 @@ public final class Owners {
      * Applies a stop, demote or probe that showed that the node owns nothing. It ends every earlier grant to
      * that incarnation, except that of a start or promote that may still run.
      */
-    static ResourceStatus released(ClusterState state, Run run, ActionId by) {
+    public static ResourceStatus released(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
         var claims = claimsToCome(state, run);
         if (claims.stream().anyMatch(claim -> claim.compareTo(by) < 0)) {
@@ -158,7 +158,7 @@ public final class Owners {
      * Applies a demote or probe that showed a globally unique instance unpromoted. It ends every earlier
      * promotion, unless one may still run. The node keeps the instance.
      */
-    static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
+    public static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
         boolean mayBePromoted = state.progress().transition().with(run.resource()).stream()
                 .anyMatch(action -> action.id().compareTo(by) < 0 && !state.progress().hasEnded(action)
@@ -190,7 +190,7 @@ public final class Owners {
     }
 
     /** Whether any incarnation of the node was granted the resource before that action. */
-    static boolean mayHave(ResourceStatus status, Run run, ActionId before) {
+    public static boolean mayHave(ResourceStatus status, Run run, ActionId before) {
         return status.owners().stream().anyMatch(owner -> owner.node().equals(run.node())
                 && (!owner.incarnation().equals(run.incarnation())
                         || owner.grantedBy().compareTo(before) < 0));
@@ -203,7 +203,7 @@ public final class Owners {
      * <p>That covers at least those lost before the action's first adoption, however often it was carried
      * over. A start that may have run as at-least-one asked nothing, and removes none.
      */
-    static ResourceStatus withoutCleared(ClusterState state, Run run, ActionId claim) {
+    public static ResourceStatus withoutCleared(ClusterState state, Run run, ActionId claim) {
         var status = state.resource(run.resource());
         var adoptedAt = status.owners().stream()
                 .filter(owner -> owner.is(run.node(), run.incarnation()) && owner.grantedBy().equals(claim)
@@ -217,7 +217,7 @@ public final class Owners {
      * Like {@link #withoutCleared}, for a globally unique clone. It clears the promotions of other instances
      * whose owners were lost by then. Those nodes remain possible owners of their instances.
      */
-    static ClusterState withoutClearedPromotions(ClusterState state, Run run, ActionId claim) {
+    public static ClusterState withoutClearedPromotions(ClusterState state, Run run, ActionId claim) {
         if (!Claims.isExclusivePromotion(state, run)) {
             return state;
         }
@@ -239,7 +239,8 @@ public final class Owners {
     }
 
     /** Removes the earlier incarnations of a node, after a later one has checked the resource. */
-    static ResourceStatus withoutEarlier(ResourceStatus status, NodeName node, Incarnation incarnation) {
+    public static ResourceStatus withoutEarlier(ResourceStatus status, NodeName node,
+            Incarnation incarnation) {
         return status.withOwners(status.owners().stream().filter(
                 owner -> !owner.node().equals(node) || owner.incarnation().compareTo(incarnation) >= 0)
                 .toList());
@@ -249,7 +250,7 @@ public final class Owners {
      * Removes the fenced incarnation and all earlier ones. A later one is kept, because it may have started
      * after the fencing.
      */
-    static ClusterState withoutUpTo(ClusterState state, NodeName node, Incarnation incarnation) {
+    public static ClusterState withoutUpTo(ClusterState state, NodeName node, Incarnation incarnation) {
         return everywhere(state, status -> withoutEarlier(status, node,
                 new Incarnation(incarnation.value() + 1)));
     }
@@ -291,7 +292,7 @@ public final class Owners {
                 .toList()));
     }
 
-    static ClusterState everywhere(ClusterState state, UnaryOperator<ResourceStatus> change) {
+    public static ClusterState everywhere(ClusterState state, UnaryOperator<ResourceStatus> change) {
         var changed = new TreeMap<>(state.resources());
         changed.replaceAll((_, status) -> change.apply(status));
         return state.withResources(changed);

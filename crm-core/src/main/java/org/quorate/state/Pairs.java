@@ -112,7 +112,7 @@ public final class Pairs {
         return !value.isEmpty() && !OptionKind.isTrue(value);
     }
 
-    static Applied formed(ClusterState state, Command.FormPair form) {
+    public static Applied formed(ClusterState state, Command.FormPair form) {
         var voters = state.voters().or(form.atSetUp(), form.at());
         return mayBegin(state, voters)
                 ? Applied.relevant(state.withVoters(voters.withPairRules()))
@@ -120,14 +120,14 @@ public final class Pairs {
     }
 
     /** An operator who leaves a cluster with two data nodes has asked for a pair. */
-    static ClusterState afterChange(ClusterState state, Voters changed) {
+    public static ClusterState afterChange(ClusterState state, Voters changed) {
         var after = state.withVoters(changed);
         return changed.awaited().isEmpty() && mayBegin(after, changed)
                 ? state.withVoters(changed.withPairRules())
                 : after;
     }
 
-    static Applied wentAlone(ClusterState state, Command.WentAlone went) {
+    public static Applied wentAlone(ClusterState state, Command.WentAlone went) {
         var voters = state.voters().or(went.atSetUp(), went.at());
         var sole = voters.all().stream().filter(voter -> voter.name().equals(went.node())).findFirst();
         if (voters.version() != went.baseVersion() || sole.isEmpty()) {

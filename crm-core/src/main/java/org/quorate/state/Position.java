@@ -15,11 +15,11 @@ public record Position(long index, long relevant, long gracesSince) {
         this(index, relevant, 0);
     }
 
-    Position at(long newIndex) {
+    public Position at(long newIndex) {
         return new Position(newIndex, relevant, gracesSince);
     }
 
-    Position madeRelevant() {
+    public Position madeRelevant() {
         return new Position(index, index, gracesSince);
     }
 }

@@ -81,39 +81,39 @@ public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId gra
     /**
      * Merges two grants to the same incarnation. The later one wins. For the same action, the first is kept.
      */
-    PossibleOwner laterGrant(PossibleOwner other) {
+    public PossibleOwner laterGrant(PossibleOwner other) {
         var later = other.grantedBy.compareTo(grantedBy) > 0 ? other : this;
         return later.with(Stream.concat(promotion.stream(), other.promotion.stream())
                 .max(Comparator.comparing(Promotion::by)));
     }
 
     /** Whether this owner's start or promotion was granted after the given action. */
-    boolean isGrantedAfter(ActionId action) {
+    public boolean isGrantedAfter(ActionId action) {
         return grantedBy.compareTo(action) > 0
                 || promotion.filter(promoted -> promoted.by().compareTo(action) > 0).isPresent();
     }
 
     /** Clears a promotion that is older than the action, which has shown the instance unpromoted. */
-    PossibleOwner demotedBy(ActionId action) {
+    public PossibleOwner demotedBy(ActionId action) {
         return with(promotion.filter(promoted -> promoted.by().compareTo(action) > 0));
     }
 
-    PossibleOwner with(Optional<Promotion> changed) {
+    public PossibleOwner with(Optional<Promotion> changed) {
         return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, isolation,
                 changed);
     }
 
     /** A copy with that takeover wait, limited to {@link #FOR_EVER}. */
-    PossibleOwner waiting(Duration wanted) {
+    public PossibleOwner waiting(Duration wanted) {
         return on(terms.withWait(wanted));
     }
 
-    PossibleOwner on(OwnerTerms changed) {
+    public PossibleOwner on(OwnerTerms changed) {
         return new PossibleOwner(node, incarnation, grantedBy, grantedAt, changed, lostAt, isolation,
                 promotion);
     }
 
-    PossibleOwner isolatedBy(NodeStatus.Isolation other) {
+    public PossibleOwner isolatedBy(NodeStatus.Isolation other) {
         return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, other,
                 promotion);
     }

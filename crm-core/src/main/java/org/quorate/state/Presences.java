@@ -12,11 +12,11 @@ import org.quorate.model.Suggestion;
 import org.quorate.state.NodeStatus.Presence;
 
 /** Applies membership changes: a node joins, leaves, or is lost, fenced or confirmed dead. */
-final class Presences {
+public final class Presences {
 
     private Presences() {}
 
-    static Applied joined(ClusterState state, Command.NodeJoined joined) {
+    public static Applied joined(ClusterState state, Command.NodeJoined joined) {
         var known = state.nodes().get(joined.node());
         if (known != null && known.life().equals(joined.life())
                 && known.incarnation().equals(joined.incarnation())) {
@@ -70,7 +70,7 @@ final class Presences {
                 : after;
     }
 
-    static Applied lost(ClusterState state, Command.NodeLost lost) {
+    public static Applied lost(ClusterState state, Command.NodeLost lost) {
         var known = state.nodes().get(lost.node());
         if (known == null || !known.incarnation().equals(lost.incarnation()) || !known.isMember()) {
             return Applied.duplicate(state);
@@ -80,7 +80,7 @@ final class Presences {
                 known.withPresence(Presence.LOST, lost.at(), state.position().index())));
     }
 
-    static Applied leaving(ClusterState state, Command.NodeLeaving leaving) {
+    public static Applied leaving(ClusterState state, Command.NodeLeaving leaving) {
         var known = state.nodes().get(leaving.node());
         if (known == null || !known.incarnation().equals(leaving.incarnation())
                 || known.presence() != Presence.MEMBER) {
@@ -94,7 +94,7 @@ final class Presences {
      * A takeover must also wait for the restart window, because the guardian leaves the resources running
      * that long.
      */
-    static Applied restarting(ClusterState state, Command.NodeRestarting restarting) {
+    public static Applied restarting(ClusterState state, Command.NodeRestarting restarting) {
         var known = state.nodes().get(restarting.node());
         if (known == null || !known.incarnation().equals(restarting.incarnation())
                 || known.presence() != Presence.MEMBER) {
@@ -111,7 +111,7 @@ final class Presences {
      * because no start is adopted for a leaving node. The report covers only this incarnation. A resource
      * that an earlier one left, and that was not probed, may still run.
      */
-    static Applied left(ClusterState state, Command.NodeLeft left) {
+    public static Applied left(ClusterState state, Command.NodeLeft left) {
         var known = state.nodes().get(left.node());
         if (known == null || !known.incarnation().equals(left.incarnation())
                 || known.presence() != Presence.LEAVING) {
@@ -123,7 +123,7 @@ final class Presences {
                 known.withPresence(Presence.LEFT, left.at(), state.position().index())));
     }
 
-    static Applied confirmedDead(ClusterState state, Command.ConfirmDead dead) {
+    public static Applied confirmedDead(ClusterState state, Command.ConfirmDead dead) {
         var known = state.nodes().get(dead.node());
         if (known == null) {
             return Applied.refused(state, "node " + dead.node(), unknown(state, dead.node()));
@@ -152,7 +152,7 @@ final class Presences {
      * A command that names its incarnation does not invalidate transitions. Agents write attributes all the
      * time, and the DC decides again after a change anyway.
      */
-    static Applied attributes(ClusterState state, Command.SetAttributes set) {
+    public static Applied attributes(ClusterState state, Command.SetAttributes set) {
         var known = state.nodes().get(set.node());
         if (known == null) {
             return Applied.refused(state, "node " + set.node(), unknown(state, set.node()));
@@ -176,7 +176,7 @@ final class Presences {
     }
 
     /** The node is certainly off, so it owns nothing. */
-    static ClusterState fenced(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
+    public static ClusterState fenced(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
         var after = Owners.without(gone(state, node, known.incarnation()), node).with(node,
                 known.withPresence(Presence.FENCED, fencing.at(), state.position().index()));
         return noted(after, fencing);
@@ -195,7 +195,7 @@ final class Presences {
      * With graces, a node's last success outlasts the history: a node that was cut off from its storage is
      * not unfenced before it has rebooted.
      */
-    static ClusterState noted(ClusterState state, Fencing fencing) {
+    public static ClusterState noted(ClusterState state, Fencing fencing) {
         var fencings = new ArrayList<>(state.fencings());
         fencings.add(fencing);
         var recent = Fencing.recent(fencings);

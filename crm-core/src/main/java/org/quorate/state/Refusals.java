@@ -40,7 +40,7 @@ public final class Refusals {
      * stopped, and no start has had its software since. An earlier incarnation or a migration may have left
      * something that this one does not know.
      */
-    static boolean hadNothingToStop(ClusterState state, Work.Run run, OpRecord result) {
+    public static boolean hadNothingToStop(ClusterState state, Work.Run run, OpRecord result) {
         var status = state.resource(run.resource());
         var known = status.on(run.node());
         return state.hasGraces() && run.task() == Work.Task.STOP && code(result) == ExitCode.NOT_INSTALLED

@@ -13,11 +13,11 @@ import org.quorate.state.Progress.Ending;
 /**
  * Applies operators' requests to move, restart or clean up resources. Moving a group member moves its group.
  */
-final class Requests {
+public final class Requests {
 
     private Requests() {}
 
-    static Applied move(ClusterState state, Command.MoveResource move) {
+    public static Applied move(ClusterState state, Command.MoveResource move) {
         if (state.configuration().resource(move.resource()).isEmpty()) {
             return Applied.refused(state, "resource " + move.resource(), unknown(state, move.resource()));
         }
@@ -37,7 +37,7 @@ final class Requests {
         return Applied.relevant(ended(with(state, top, asked), top, move.to(), Ending.SUCCEEDED));
     }
 
-    static Applied restart(ClusterState state, Command.RestartResource restart) {
+    public static Applied restart(ClusterState state, Command.RestartResource restart) {
         if (state.configuration().resource(restart.resource()).isEmpty()) {
             return Applied.refused(state, "resource " + restart.resource(),
                     unknown(state, restart.resource()));
@@ -46,7 +46,7 @@ final class Requests {
                 with(state, restart.resource(), new Request.Restart(state.progress().transition().id())));
     }
 
-    static Applied clear(ClusterState state, Command.ClearRequests clear) {
+    public static Applied clear(ClusterState state, Command.ClearRequests clear) {
         var top = top(state, clear.resource());
         if (state.configuration().resource(clear.resource()).isEmpty()) {
             return Applied.refused(state, "resource " + clear.resource(), unknown(state, clear.resource()));
@@ -58,7 +58,7 @@ final class Requests {
         return Applied.relevant(after);
     }
 
-    static Applied forget(ClusterState state, Command.Forget forget) {
+    public static Applied forget(ClusterState state, Command.Forget forget) {
         for (var node : forget.nodes()) {
             if (!state.nodes().containsKey(node)) {
                 return Applied.refused(state, "node " + node, Presences.unknown(state, node));
@@ -103,7 +103,7 @@ final class Requests {
     }
 
     /** Ends the requests that a result on that node fulfils or defeats. */
-    static ClusterState ended(ClusterState state, ResourceId resource, NodeName node, Ending how) {
+    public static ClusterState ended(ClusterState state, ResourceId resource, NodeName node, Ending how) {
         var after = state;
         for (var id : new LinkedHashSet<>(
                 List.of(resource, resource.resource(), top(state, resource)))) {

@@ -10,7 +10,7 @@ import org.quorate.model.ResourceId;
 public record SameParameters(ResourceId resource, String before, String after) {
 
     /** Replaces the old digests in the state, so that no running resource appears changed. */
-    static ClusterState taken(ClusterState state, List<SameParameters> same) {
+    public static ClusterState taken(ClusterState state, List<SameParameters> same) {
         var after = state;
         for (var one : same) {
             var status = after.resource(one.resource());

@@ -16,7 +16,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Work.Run;
 
 /** Computes how long a takeover must wait for a possible owner (docs/design/leases.md). */
-final class TakeoverWaits {
+public final class TakeoverWaits {
 
     private TakeoverWaits() {}
 
@@ -34,14 +34,14 @@ final class TakeoverWaits {
     }
 
     /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */
-    static Duration takeoverWait(ClusterState state, ResourceId resource) {
+    public static Duration takeoverWait(ClusterState state, ResourceId resource) {
         return Claims.isExclusive(state, resource) ? takeoverWait(state) : PossibleOwner.FOR_EVER;
     }
 
     /**
      * The wait for an incarnation that found a resource running. It may still use any timing since it joined.
      */
-    static Duration holdOf(ClusterState state, Run run) {
+    public static Duration holdOf(ClusterState state, Run run) {
         var now = takeoverWait(state, run.resource());
         var node = state.nodes().get(run.node());
         var has = state.resource(run.resource()).owners().stream()
@@ -54,7 +54,7 @@ final class TakeoverWaits {
      * must wait longer too. A wait never shrinks, because it is unknown when an owner learns of the change.
      * For the same reason a change of exclusivity makes the wait endless.
      */
-    static ClusterState reconfigured(ClusterState before, ClusterState after) {
+    public static ClusterState reconfigured(ClusterState before, ClusterState after) {
         var changed = new TreeMap<>(after.resources());
         changed.replaceAll((id, status) -> isClaimedOtherwise(before, after, id)
                 ? status.withOwners(List.of())

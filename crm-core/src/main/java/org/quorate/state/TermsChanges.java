@@ -23,7 +23,7 @@ public final class TermsChanges {
     private TermsChanges() {}
 
     /** Offers each owner that is not lost the terms that the state asks for. */
-    static ClusterState reviewed(ClusterState state, Instant at) {
+    public static ClusterState reviewed(ClusterState state, Instant at) {
         if (!state.hasGraces() || state.resources().values().stream().allMatch(s -> s.owners().isEmpty())) {
             return state;
         }
@@ -35,7 +35,7 @@ public final class TermsChanges {
     }
 
     /** Whether a command can change the terms that the state asks for. */
-    static boolean areAffectedBy(Command command) {
+    public static boolean areAffectedBy(Command command) {
         return switch (command) {
             case Command.EditConfiguration _,Command.TurnOnGraces _ -> true;
             case Command.NodeJoined _,Command.NodeLost _,Command.NodeLeaving _,Command.NodeLeft _ -> true;
@@ -47,7 +47,7 @@ public final class TermsChanges {
     }
 
     /** Applies an owner's confirmation. Terms that changed after the state that it names stay unconfirmed. */
-    static Applied taken(ClusterState before, Command.TermsTaken taken) {
+    public static Applied taken(ClusterState before, Command.TermsTaken taken) {
         var node = before.nodes().get(taken.node());
         if (!before.hasGraces() || node == null || !node.isMember()
                 || !node.incarnation().equals(taken.incarnation())) {
@@ -123,7 +123,7 @@ public final class TermsChanges {
      * The owner that a node becomes when it finds a resource running. Until it confirms new terms it obeys
      * those of its last incarnation, timed by any lease since it joined. If there are none, it obeys none.
      */
-    static PossibleOwner found(ClusterState state, Run run, PossibleOwner owner) {
+    public static PossibleOwner found(ClusterState state, Run run, PossibleOwner owner) {
         var earlier = state.resource(run.resource()).owners().stream()
                 .filter(known -> known.node().equals(run.node())).toList();
         var node = state.nodes().get(run.node());

@@ -26,7 +26,7 @@ import org.quorate.state.NodeStatus.Presence;
  * Computes the terms that a state asks for (docs/design/terms.md). They become part of the state, so a
  * change of this rule or of {@link KillableAgents} needs a feature level.
  */
-final class TermsRule {
+public final class TermsRule {
 
     /** Without a time to stop, a node with a watchdog would be reset at the end of every grace. */
     private static final Duration STOP_BEFORE_RESET = Duration.ofSeconds(5);
@@ -64,7 +64,7 @@ final class TermsRule {
         }
     }
 
-    TermsRule(ClusterState state, Instant at) {
+    public TermsRule(ClusterState state, Instant at) {
         this.state = state;
         attributes = new EffectiveAttributes(state.configuration(), at);
         together = new Families(state.configuration());
@@ -75,7 +75,7 @@ final class TermsRule {
     }
 
     /** The terms for a resource on a member. A deleted resource keeps what it has. */
-    Terms of(ResourceId id, NodeName node, Optional<Terms> present) {
+    public Terms of(ResourceId id, NodeName node, Optional<Terms> present) {
         var primitive = state.configuration().primitive(id);
         if (primitive.isEmpty()) {
             return present.map(terms -> priced(id, node, terms.guard(), terms.grace(), terms.stopTime()))

@@ -110,18 +110,18 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     }
 
     /** The number that an unlisted node gets when it is added. */
-    int nextNumber(NodeName name) {
+    public int nextNumber(NodeName name) {
         return awaited(name).map(Voter::number).orElse(retired.getOrDefault(name, 0)) + 1;
     }
 
-    VoterList list(Duration settleWait) {
+    public VoterList list(Duration settleWait) {
         var since = new TreeMap<NodeName, Long>();
         listed.forEach((name, each) -> since.put(name, each.since()));
         return new VoterList(version, since, former, settleWait);
     }
 
     /** Awaits that voter, in place of an earlier one of its name. */
-    Voters awaiting(Voter voter) {
+    public Voters awaiting(Voter voter) {
         var all = new ArrayList<>(awaitedBut(voter.name()));
         all.add(voter);
         return new Voters(version, listed, former, all, retired, changedAt, hasPairRules, lineage);
@@ -132,7 +132,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     }
 
     /** Drops an awaited voter. Its number is not used again. */
-    Voters notAwaiting(Voter voter) {
+    public Voters notAwaiting(Voter voter) {
         var used = new TreeMap<>(retired);
         used.put(voter.name(), voter.number());
         return new Voters(version, listed, former, awaitedBut(voter.name()), used, changedAt, hasPairRules,
@@ -140,7 +140,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     }
 
     /** The next list, with an awaited voter added. */
-    Voters admitted(Voter voter, Instant at) {
+    public Voters admitted(Voter voter, Instant at) {
         var next = new TreeMap<>(listed);
         next.put(voter.name(), new Listed(voter, version + 1));
         var used = new TreeMap<>(retired);
@@ -150,7 +150,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     }
 
     /** The next list, with that voter removed. */
-    Voters without(Voter voter, Instant at) {
+    public Voters without(Voter voter, Instant at) {
         var next = new TreeMap<>(listed);
         next.remove(voter.name());
         var used = new TreeMap<>(retired);
@@ -159,19 +159,19 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
     }
 
     /** The same list and version, because addresses change no majority. */
-    Voters withAddressesOf(List<Voter> voters) {
+    public Voters withAddressesOf(List<Voter> voters) {
         var next = new TreeMap<>(listed);
         voters.forEach(
                 voter -> next.computeIfPresent(voter.name(), (_, old) -> new Listed(voter, old.since())));
         return new Voters(version, next, former, awaited, retired, changedAt, hasPairRules, lineage);
     }
 
-    Voters settled() {
+    public Voters settled() {
         return new Voters(version, listed, new TreeSet<>(), awaited, retired, changedAt, hasPairRules,
                 lineage);
     }
 
-    Voters withPairRules() {
+    public Voters withPairRules() {
         return new Voters(version, listed, former, awaited, retired, changedAt, true, lineage);
     }
 
@@ -179,7 +179,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
      * The next list, in which that voter is alone and awaits the others. It needs no time to settle, because
      * the others hold nothing under the old one.
      */
-    Voters alone(Voter sole, Command.WentAlone went) {
+    public Voters alone(Voter sole, Command.WentAlone went) {
         var leftBehind = new TreeMap<NodeName, Integer>();
         var others = new ArrayList<Voter>();
         for (var other : all().stream().filter(voter -> !voter.equals(sole)).toList()) {

@@ -52,11 +52,12 @@ import org.quorate.status.Touch;
 /** An in-process daemon that applies commands with the real code, without a log. */
 public final class FakeControl implements ClusterControl {
 
-    ClusterHistory history = HistoryStore.open(Path.of("target", "histories", UUID.randomUUID().toString()),
+    public ClusterHistory history = HistoryStore.open(
+            Path.of("target", "histories", UUID.randomUUID().toString()),
             InstantSource.system());
 
-    static final NodeName N1 = new NodeName("n1");
-    static final NodeName N2 = new NodeName("n2");
+    public static final NodeName N1 = new NodeName("n1");
+    public static final NodeName N2 = new NodeName("n2");
 
     private static final AgentName STATEFUL = AgentName.ocf("quorate", "Stateful");
     private static final AgentMetadata.Action PROMOTE = new AgentMetadata.Action("promote",
@@ -84,7 +85,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     /** Simulates a loss of quorum. */
-    synchronized void loseQuorum() {
+    public synchronized void loseQuorum() {
         lease = Duration.ZERO;
         disagree();
         touch();
@@ -96,7 +97,7 @@ public final class FakeControl implements ClusterControl {
         touch();
     }
 
-    synchronized void disagree() {
+    public synchronized void disagree() {
         agrees = false;
     }
 
@@ -106,19 +107,19 @@ public final class FakeControl implements ClusterControl {
     }
 
     /** Commits a command that this node applies only later: one for each wait for a change. */
-    synchronized void commitElsewhere(Command command) {
+    public synchronized void commitElsewhere(Command command) {
         unapplied.add(state);
         apply(command);
     }
 
     /** Sets what an agent would have reported. */
-    void runs(String resource, NodeName node, Activity activity) {
+    public void runs(String resource, NodeName node, Activity activity) {
         change(now -> now.with(new ResourceId(resource), now.resource(new ResourceId(resource)).with(node,
                 ResourceOnNode.UNKNOWN.withActivity(activity))));
     }
 
     /** Ends a resource's requests, as the cluster does when they are fulfilled. */
-    void endRequests(String resource) {
+    public void endRequests(String resource) {
         change(now -> now.with(new ResourceId(resource),
                 now.resource(new ResourceId(resource)).withRequests(List.of())));
     }
@@ -142,12 +143,12 @@ public final class FakeControl implements ClusterControl {
         waiting.clear();
     }
 
-    synchronized int watchers() {
+    public synchronized int watchers() {
         return (int) waiting.stream().filter(change -> !change.isDone()).count();
     }
 
     /** The reasons reported against any move. */
-    List<String> obstacles = List.of();
+    public List<String> obstacles = List.of();
 
     @Override
     public ClusterHistory history() {
@@ -169,11 +170,11 @@ public final class FakeControl implements ClusterControl {
     }
 
     Touch inTouch = Touch.NONE;
-    Duration logWaited = Duration.ZERO;
-    Optional<String> logFault = Optional.empty();
+    public Duration logWaited = Duration.ZERO;
+    public Optional<String> logFault = Optional.empty();
 
     /** The priority of the heartbeats. */
-    ThreadPriority urgency = ThreadPriority.REAL_TIME;
+    public ThreadPriority urgency = ThreadPriority.REAL_TIME;
 
     @Override
     public Punctuality punctuality() {
@@ -240,10 +241,10 @@ public final class FakeControl implements ClusterControl {
         return new PlainVault();
     }
 
-    final List<String> authors = new ArrayList<>();
+    public final List<String> authors = new ArrayList<>();
 
     /** The nodes that lag behind. */
-    Set<NodeName> late = Set.of();
+    public Set<NodeName> late = Set.of();
 
     @Override
     public boolean hasApplied(NodeName node, long index) {

@@ -14,43 +14,43 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 
 /** An HTTP client that can send both valid and malformed requests. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
 
     private final SocketChannel channel;
 
     /** A reply: its status and its body. */
-    record Heard(int status, JsonAt body) {
+    public record Heard(int status, JsonAt body) {
 
-        String firstProblem() {
+        public String firstProblem() {
             var problem = body.field("problems").items().getFirst();
             return problem.text("path") + ": " + problem.text("message");
         }
     }
 
-    RawClient(Path socket) throws IOException {
+    public RawClient(Path socket) throws IOException {
         channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         channel.connect(UnixDomainSocketAddress.of(socket));
     }
 
-    Heard get(String path) throws IOException {
+    public Heard get(String path) throws IOException {
         send("GET " + path + " HTTP/1.1\r\nHost: q\r\n\r\n");
         return hear();
     }
 
-    Heard post(String path, String body) throws IOException {
+    public Heard post(String path, String body) throws IOException {
         int length = body.getBytes(UTF_8).length;
         send("POST " + path + " HTTP/1.1\r\nHost: q\r\nContent-Length: " + length + "\r\n\r\n" + body);
         return hear();
     }
 
-    void send(String text) throws IOException {
+    public void send(String text) throws IOException {
         var bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
         while (bytes.hasRemaining()) {
             channel.write(bytes);
         }
     }
 
-    void endSending() throws IOException {
+    public void endSending() throws IOException {
         channel.shutdownOutput();
     }
 
@@ -59,7 +59,7 @@ final class RawClient implements AutoCloseable {
         return channel.read(ByteBuffer.allocate(1)) < 0;
     }
 
-    Heard hear() throws IOException {
+    public Heard hear() throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             head.append((char) byteOf());

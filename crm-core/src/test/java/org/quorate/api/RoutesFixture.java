@@ -17,16 +17,16 @@ import org.quorate.model.Score;
 import org.quorate.state.Reason;
 
 /** The base of tests that call the API routes of a fake daemon, without a socket. */
-abstract class RoutesFixture {
+public abstract class RoutesFixture {
 
-    static final String PUT_WEB = """
+    public static final String PUT_WEB = """
             {"key": "k1", "message": "why", "client": "crm", "edits": [{"edit": "put-resource",
              "resource": {"primitive": "web", "agent": "ocf:quorate:Dummy"}}]}""";
 
-    final FakeControl control = new FakeControl();
+    public final FakeControl control = new FakeControl();
     private final Routes routes = Routes.of(control, InstantSource.system());
 
-    void decide(Score n1, Score n2) {
+    public void decide(Score n1, Score n2) {
         var nodes = new TreeMap<NodeName, NodeScore>();
         nodes.put(FakeControl.N1, new NodeScore(n1, List.of()));
         nodes.put(FakeControl.N2, new NodeScore(n2, List.of()));
@@ -37,11 +37,11 @@ abstract class RoutesFixture {
         control.decide(new DecisionView(Long.MAX_VALUE, 0, judged, List.of()));
     }
 
-    Reply get(String target) {
+    public Reply get(String target) {
         return answer("GET", target, "");
     }
 
-    Reply post(String path, String body) {
+    public Reply post(String path, String body) {
         return answer("POST", path, body);
     }
 
@@ -56,11 +56,11 @@ abstract class RoutesFixture {
         }
     }
 
-    static JsonAt json(Reply reply) {
+    public static JsonAt json(Reply reply) {
         return JsonAt.root(reply.body());
     }
 
-    static List<String> problems(Reply reply) {
+    public static List<String> problems(Reply reply) {
         return json(reply).field("problems").items().stream()
                 .map(problem -> problem.text("path") + ": " + problem.text("message")).toList();
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import org.quorate.dc.DcEvent.Answer;
 import org.quorate.membership.Leadership;
 import org.quorate.state.Story;
+import org.quorate.state.Work;
 
 /** Sends events to the controller of node n1, and collects its effects. */
 abstract class ControllerFixture {
@@ -68,7 +69,7 @@ abstract class ControllerFixture {
             applied();
             ended(open, Answer.TOOK_EFFECT);
             for (var action : story.state().progress().transition().actions()) {
-                var isProbe = action.work() instanceof org.quorate.state.Work.Run run && run.isProbe();
+                var isProbe = action.work() instanceof Work.Run run && run.isProbe();
                 story.apply(Story.result(action, isProbe ? 7 : 0));
             }
             applied();

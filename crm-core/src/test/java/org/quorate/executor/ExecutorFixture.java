@@ -24,15 +24,15 @@ import org.quorate.executor.ExecutorSettings.Folders;
 import org.quorate.executor.ExecutorSettings.Tracking;
 
 /** An executor in its own folder, with agents written by tests. Closing it kills all that it started. */
-final class ExecutorFixture implements AutoCloseable {
+public final class ExecutorFixture implements AutoCloseable {
 
-    static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
+    public static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
 
-    ExecutorSettings settings;
-    final List<AgentResult> results = new CopyOnWriteArrayList<>();
-    final List<AgentResult> monitored = new CopyOnWriteArrayList<>();
-    final Map<Long, FenceOutcome> fenced = new ConcurrentHashMap<>();
-    LocalExecutor executor;
+    public ExecutorSettings settings;
+    public final List<AgentResult> results = new CopyOnWriteArrayList<>();
+    public final List<AgentResult> monitored = new CopyOnWriteArrayList<>();
+    public final Map<Long, FenceOutcome> fenced = new ConcurrentHashMap<>();
+    public LocalExecutor executor;
     private long ticket;
 
     private ExecutorFixture(ExecutorSettings settings) throws IOException {
@@ -40,15 +40,15 @@ final class ExecutorFixture implements AutoCloseable {
         this.executor = open();
     }
 
-    static ExecutorFixture in(Path folder) throws IOException {
+    public static ExecutorFixture in(Path folder) throws IOException {
         return in(folder, Tracking.MARKS);
     }
 
-    static ExecutorFixture in(Path folder, Tracking tracking) throws IOException {
+    public static ExecutorFixture in(Path folder, Tracking tracking) throws IOException {
         return in(folder, Folders.DEFAULT_FENCE_AGENTS, tracking);
     }
 
-    static ExecutorFixture withFenceAgents(Path folder, Path fenceAgents) throws IOException {
+    public static ExecutorFixture withFenceAgents(Path folder, Path fenceAgents) throws IOException {
         return in(folder, fenceAgents, Tracking.MARKS);
     }
 
@@ -79,7 +79,7 @@ final class ExecutorFixture implements AutoCloseable {
      * Simulates a daemon restart after a kill. Running processes are not notified. The new life uses a copy
      * of the run folder, so later writes of the old one have no effect.
      */
-    void startNextLife() throws IOException {
+    public void startNextLife() throws IOException {
         var folders = settings.folders();
         var run = folders.run().resolveSibling(folders.run().getFileName() + "-next");
         // The old life deletes an ended agent's output in the background, and cp fails if it meets that.
@@ -96,19 +96,19 @@ final class ExecutorFixture implements AutoCloseable {
     /**
      * Writes an agent {@code ocf:quorate:NAME} that runs this script for every action and has no metadata.
      */
-    AgentName agent(String name, String script) throws IOException {
+    public AgentName agent(String name, String script) throws IOException {
         return describedAgent(name, "[ \"$1\" = meta-data ] && exit 3\n" + script);
     }
 
     /** Writes an agent that also answers {@code meta-data}. */
-    AgentName describedAgent(String name, String script) throws IOException {
+    public AgentName describedAgent(String name, String script) throws IOException {
         var file = settings.folders().ourAgents().resolve("quorate").resolve(name);
         Files.writeString(file, "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
         return AgentName.ocf("quorate", name);
     }
 
-    static AgentCall call(AgentName agent, AgentAction action, Map<String, String> parameters) {
+    public static AgentCall call(AgentName agent, AgentAction action, Map<String, String> parameters) {
         return new AgentCall("web", agent, action, new TreeMap<>(parameters), new TreeMap<>(),
                 Duration.ofSeconds(20));
     }
@@ -117,7 +117,7 @@ final class ExecutorFixture implements AutoCloseable {
      * Starts a service as su does through PAM: orphaned, in its own environment and session. Its pid file is
      * {@code service.pid}. The agent then runs {@code then}.
      */
-    AgentCall detached(String resource, String then) throws IOException {
+    public AgentCall detached(String resource, String then) throws IOException {
         var agent = agent("detached", """
                 env -i setsid sh -c 'sleep 1000 >/dev/null 2>&1 & echo $!' >"$OCF_RESKEY_pidfile"
                 """ + then);
@@ -127,7 +127,7 @@ final class ExecutorFixture implements AutoCloseable {
     }
 
     /** Starts a resource whose service is one process, and returns its pid. */
-    long service(String resource) throws IOException {
+    public long service(String resource) throws IOException {
         var agent = agent("process",
                 "setsid sleep 1000 & echo $! >\"$HA_RSCTMP/$OCF_RESOURCE_INSTANCE.pid\"");
         run(new AgentCall(resource, agent, AgentAction.START, new TreeMap<>(), new TreeMap<>(),
@@ -135,34 +135,34 @@ final class ExecutorFixture implements AutoCloseable {
         return pidIn(resource + ".pid");
     }
 
-    Path groups() {
+    public Path groups() {
         return ResourceCgroups.open(settings.nodeToken()).folder().orElseThrow();
     }
 
-    boolean isFrozen(String resource) throws IOException {
+    public boolean isFrozen(String resource) throws IOException {
         return Files.readString(groups().resolve(resource).resolve("cgroup.events")).contains("frozen 1");
     }
 
     /** Moves a process out of its resource's control group, as PAM does. */
-    void leaveGroup(long pid) throws IOException {
+    public void leaveGroup(long pid) throws IOException {
         Files.writeString(Files.createDirectories(groups().resolve("elsewhere")).resolve("cgroup.procs"),
                 Long.toString(pid));
     }
 
-    long submit(AgentCall call) {
+    public long submit(AgentCall call) {
         executor.runner().run(++ticket, call);
         return ticket;
     }
 
-    AgentOutcome run(AgentCall call) {
+    public AgentOutcome run(AgentCall call) {
         return outcome(submit(call));
     }
 
-    AgentOutcome run(AgentName agent, AgentAction action) {
+    public AgentOutcome run(AgentName agent, AgentAction action) {
         return run(call(agent, action, Map.of()));
     }
 
-    AgentOutcome outcome(long of) {
+    public AgentOutcome outcome(long of) {
         return result(of).outcome();
     }
 
@@ -172,31 +172,31 @@ final class ExecutorFixture implements AutoCloseable {
         return results.stream().filter(result -> result.ticket() == of).findFirst().orElseThrow();
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return settings.folders().agentState().resolve(name);
     }
 
-    void awaitFile(String name) {
+    public void awaitFile(String name) {
         await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(2))
                 .until(() -> Files.exists(file(name)) && Files.size(file(name)) > 0);
     }
 
-    long pidIn(String name) throws IOException {
+    public long pidIn(String name) throws IOException {
         awaitFile(name);
         return Long.parseLong(Files.readString(file(name)).strip());
     }
 
     /** Starts the repository's guardian on this executor's folders. The caller closes it. */
-    Guardian startGuardian() throws IOException {
+    public Guardian startGuardian() throws IOException {
         return Guardian.startForTraining(settings,
                 REPOSITORY.resolve("resource-agents/guardian/quorate-guardian"));
     }
 
-    static boolean isAlive(long pid) {
+    public static boolean isAlive(long pid) {
         return ProcessTable.stat(pid).filter(stat -> !stat.isZombie()).isPresent();
     }
 
-    static void awaitDeath(long pid) {
+    public static void awaitDeath(long pid) {
         await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(2)).until(() -> !isAlive(pid));
     }
 

@@ -7,7 +7,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /** A fence agent {@code fence_test} that only records its requests. */
-final class FakeFenceAgent {
+public final class FakeFenceAgent {
 
     private static final String SCRIPT = """
             #!/bin/sh
@@ -34,7 +34,7 @@ final class FakeFenceAgent {
 
     private final Path folder;
 
-    FakeFenceAgent(Path folder) throws IOException {
+    public FakeFenceAgent(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);
         var file = folder.resolve("fence_test");
         Files.writeString(file, SCRIPT);
@@ -43,19 +43,19 @@ final class FakeFenceAgent {
     }
 
     /** Sets the actions in its metadata. */
-    void canDo(String actions) throws IOException {
+    public void canDo(String actions) throws IOException {
         Files.writeString(folder.resolve("metadata.xml"), "<resource-agent name=\"fence_test\"><parameters>"
                 + "<parameter name=\"plug\"/></parameters><actions>" + actions
                 + "</actions></resource-agent>");
     }
 
     /** Sets its answer to {@code list}. Without one, that action fails. */
-    void knows(String hosts) throws IOException {
+    public void knows(String hosts) throws IOException {
         Files.writeString(folder.resolve("hosts"), hosts);
     }
 
     /** Its stdin, one line per call, without the metadata calls. */
-    List<String> asked() throws IOException {
+    public List<String> asked() throws IOException {
         var file = folder.resolve("asked");
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }

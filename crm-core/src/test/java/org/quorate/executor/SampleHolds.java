@@ -10,12 +10,12 @@ import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Guard;
 
 /** Builds the guardian's orders for tests. */
-final class SampleHolds {
+public final class SampleHolds {
 
     private SampleHolds() {}
 
     /** A running resource that follows the lease, with all its deadlines this long after the base. */
-    static Hold of(Guard guard, Duration after) {
+    public static Hold of(Guard guard, Duration after) {
         long nanos = after.toNanos();
         return Hold.taken(new HoldTerms(guard, Hold.Holding.START,
                 new Hold.Offsets(nanos, nanos, nanos, nanos)));
@@ -29,13 +29,13 @@ final class SampleHolds {
     }
 
     /** Orders whose base is this far from now, in whole milliseconds. */
-    static GuardOrders orders(Duration base, Map<String, Hold> holds) {
+    public static GuardOrders orders(Duration base, Map<String, Hold> holds) {
         var all = new TreeMap<ResourceId, Hold>();
         holds.forEach((resource, hold) -> all.put(new ResourceId(resource), hold));
         return new GuardOrders(Duration.ofMillis(Posix.bootTime().plus(base).toMillis()).toNanos(), all);
     }
 
-    static Hold in(Hold hold, Hold.Stage stage) {
+    public static Hold in(Hold hold, Hold.Stage stage) {
         return new Hold(hold.terms(), stage, hold.tenure());
     }
 }

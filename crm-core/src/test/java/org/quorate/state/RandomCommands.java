@@ -16,19 +16,19 @@ import org.quorate.membership.Incarnation;
 import org.quorate.model.ConfigurationEdit;
 
 /** Random commands from a seed, valid and invalid. They use few names, so that they interact. */
-final class RandomCommands {
+public final class RandomCommands {
 
     private static final List<Integer> EXITS = List.of(0, 0, 0, 0, 7, 7, 1, 5, 8, 9, 190);
 
     private final Random random;
     private final Story story = new Story();
 
-    RandomCommands(long seed) {
+    public RandomCommands(long seed) {
         random = new Random(seed);
     }
 
     /** Generates commands, each from the state after the previous ones. */
-    List<Command> next(int count) {
+    public List<Command> next(int count) {
         var commands = new ArrayList<Command>();
         for (var made = 0; made < count; made++) {
             var command = command(made);

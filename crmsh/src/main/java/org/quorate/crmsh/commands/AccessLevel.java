@@ -8,7 +8,7 @@ import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusPage;
 
 /** {@code crm access}: the tokens of the TLS port, and the enforcement of ACLs. */
-record AccessLevel(Session session) implements Level {
+public record AccessLevel(Session session) implements Level {
 
     @Override
     public String name() {

@@ -11,10 +11,10 @@ import org.quorate.model.AgentName;
  * Supplies advised operations and timeouts from this machine's agents when the shell works on a file. It
  * lists no agents, because a file may name agents that only other machines have.
  */
-record AdvisingAgents(Session session) implements AgentKnowledge {
+public record AdvisingAgents(Session session) implements AgentKnowledge {
 
     /** Returns the daemon's agents, or the local ones when the shell works on a file without a daemon. */
-    static AgentKnowledge of(Session session) {
+    public static AgentKnowledge of(Session session) {
         return session.isOnFile() && session.agents().agents().isEmpty()
                 ? new AdvisingAgents(session)
                 : session.agents();

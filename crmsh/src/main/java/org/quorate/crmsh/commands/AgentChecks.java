@@ -10,15 +10,15 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 
 /** Checks that each primitive's agent is installed on this node and accepts the primitive's parameters. */
-final class AgentChecks {
+public final class AgentChecks {
 
     private final AgentKnowledge agents;
 
-    AgentChecks(AgentKnowledge agents) {
+    public AgentChecks(AgentKnowledge agents) {
         this.agents = agents;
     }
 
-    List<Problem> problems(List<ConfigurationEdit> edits) {
+    public List<Problem> problems(List<ConfigurationEdit> edits) {
         var problems = new ArrayList<Problem>();
         for (var edit : edits) {
             if (edit instanceof ConfigurationEdit.PutResource(Resource.Primitive primitive)) {
@@ -28,7 +28,7 @@ final class AgentChecks {
         return problems;
     }
 
-    List<Problem> problems(Resource.Primitive primitive) {
+    public List<Problem> problems(Resource.Primitive primitive) {
         var path = "primitive " + primitive.id();
         var missing = new AgentResolver(agents).missing(primitive.agent());
         if (!missing.isEmpty()) {

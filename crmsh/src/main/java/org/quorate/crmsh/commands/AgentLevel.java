@@ -20,7 +20,7 @@ import org.quorate.model.OptionCatalog;
 import org.quorate.model.Suggestion;
 
 /** {@code crm ra}: the agents of this machine, with or without a cluster. */
-final class AgentLevel implements Level {
+public final class AgentLevel implements Level {
 
     private static final String SERVICE = "service";
     /** The class {@code service} runs an init script if there is one, otherwise a systemd unit. */
@@ -30,7 +30,7 @@ final class AgentLevel implements Level {
     private final Supplier<LocalAgents> agents;
     private final List<ShellCommand> commands;
 
-    AgentLevel(Session session) {
+    public AgentLevel(Session session) {
         this.session = session;
         this.agents = session::localAgents;
         var trials = new AgentTrials(session, this::metadata);

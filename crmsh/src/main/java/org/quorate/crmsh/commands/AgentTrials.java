@@ -26,7 +26,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 
 /** Runs an agent with the given parameters, and reports problems in the agent or the parameters. */
-final class AgentTrials {
+public final class AgentTrials {
 
     private static final ResourceId TRIAL = new ResourceId("trial");
     private static final String META = "meta";
@@ -35,12 +35,12 @@ final class AgentTrials {
     private final Session session;
     private final Function<String, AgentMetadata> metadata;
 
-    AgentTrials(Session session, Function<String, AgentMetadata> metadata) {
+    public AgentTrials(Session session, Function<String, AgentMetadata> metadata) {
         this.session = session;
         this.metadata = metadata;
     }
 
-    void validate(Arguments arguments) {
+    public void validate(Arguments arguments) {
         var candidate = candidate(arguments);
         var name = candidate.metadata().name();
         checkParameters(candidate);
@@ -63,7 +63,7 @@ final class AgentTrials {
         }
     }
 
-    void test(Arguments arguments) {
+    public void test(Arguments arguments) {
         var candidate = candidate(arguments);
         if (candidate.metadata().name().standard().equals("stonith")) {
             throw Refusal.because("a test would switch nodes off; ask the device instead: "

@@ -15,7 +15,7 @@ import org.quorate.model.Durations;
 public final class ApiCalls implements AutoCloseable {
 
     /** The longest that the daemon lets one call wait. */
-    static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+    public static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
 
     /** The timeout of calls that do not wait for the cluster to act. */
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
@@ -43,7 +43,7 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Runs a query against the cluster, even while a shadow CIB is in use. */
-    <T> T onCluster(Supplier<T> question) {
+    public <T> T onCluster(Supplier<T> question) {
         var before = client;
         client = cluster;
         try {
@@ -54,7 +54,7 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Runs commands against another view of the cluster, such as its past. */
-    void through(UnaryOperator<Api> view, Runnable work) {
+    public void through(UnaryOperator<Api> view, Runnable work) {
         var before = client;
         client = view.apply(cluster);
         try {
@@ -74,16 +74,16 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Returns the raw reply, for callers that interpret refusals themselves. */
-    CallResult tryGet(String pathAndQuery, Duration limit) {
+    public CallResult tryGet(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit);
     }
 
     /** Like {@link #getWithin}, but returns the raw reply. */
-    CallResult tryGetWithin(String pathAndQuery, Duration limit) {
+    public CallResult tryGetWithin(String pathAndQuery, Duration limit) {
         return client.get(pathAndQuery, limit.plus(MARGIN));
     }
 
-    CallResult tryPost(String path, Json.Fields fields, Duration limit) {
+    public CallResult tryPost(String path, Json.Fields fields, Duration limit) {
         return client.post(path, keyed(fields), limit.plus(MARGIN));
     }
 
@@ -93,11 +93,11 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Like {@link #ask}, but returns the raw reply. Interrupting the wait aborts the command. */
-    CallResult tryAsk(String path, Json.Fields fields) {
+    public CallResult tryAsk(String path, Json.Fields fields) {
         return tryAsk(path, fields, ANSWER_LIMIT);
     }
 
-    CallResult tryAsk(String path, Json.Fields fields, Duration limit) {
+    public CallResult tryAsk(String path, Json.Fields fields, Duration limit) {
         var reply = client.post(path, fields.done(), limit);
         if (reply instanceof CallResult.Interrupted) {
             throw Refusal.because("cancelled; nothing changed");
@@ -109,7 +109,7 @@ public final class ApiCalls implements AutoCloseable {
         return accept(client.post(path, keyed(fields), ANSWER_LIMIT));
     }
 
-    JsonAt postWithin(String path, Json.Fields fields, Duration limit) {
+    public JsonAt postWithin(String path, Json.Fields fields, Duration limit) {
         return accept(
                 client.post(path, keyed(fields.put("wait", Durations.text(limit))), limit.plus(MARGIN)));
     }
@@ -123,7 +123,7 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Waits until a condition holds. Refuses on timeout. */
-    void waitUntil(String what, Duration limit) {
+    public void waitUntil(String what, Duration limit) {
         JsonAt reply;
         var left = limit;
         do {
@@ -139,7 +139,7 @@ public final class ApiCalls implements AutoCloseable {
     }
 
     /** Returns the body of a successful reply; otherwise throws a refusal. */
-    JsonAt accept(CallResult reply) {
+    public JsonAt accept(CallResult reply) {
         return new Replies(place).body(reply);
     }
 

@@ -37,13 +37,13 @@ public record Arguments(Token command, List<Token> words, boolean wantsJson) {
     }
 
     /** Returns the arguments with every occurrence of a keyword removed. */
-    Arguments without(String word) {
+    public Arguments without(String word) {
         return new Arguments(command, words.stream().filter(token -> !token.text().equals(word)).toList(),
                 wantsJson);
     }
 
     /** The word at an index, which must be one of the choices. */
-    String choice(int index, String... choices) {
+    public String choice(int index, String... choices) {
         var all = List.of(choices);
         var word = text(index);
         if (!all.contains(word)) {

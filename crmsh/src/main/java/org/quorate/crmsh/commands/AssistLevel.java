@@ -11,14 +11,18 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
 /** {@code crm assist}: builds the configuration for two common tasks. */
-final class AssistLevel implements Level {
+public final class AssistLevel implements Level {
 
     private final Session session;
     private final Staging staging;
     private final Runnable afterChange;
 
-    /** @param afterChange commits, unless the shell is inside {@code configure} */
-    AssistLevel(Session session, Staging staging, Runnable afterChange) {
+    /**
+     * Works on the staged configuration.
+     *
+     * @param afterChange commits, unless the shell is inside {@code configure}
+     */
+    public AssistLevel(Session session, Staging staging, Runnable afterChange) {
         this.session = session;
         this.staging = staging;
         this.afterChange = afterChange;

@@ -8,7 +8,7 @@ import org.quorate.crmsh.history.PastApi;
 import org.quorate.crmsh.history.TimeWords;
 
 /** {@code crm at TIME COMMAND}: runs a read-only command against the state at an earlier time. */
-record AtCommand(Session session, Subshell subshell) {
+public record AtCommand(Session session, Subshell subshell) {
 
     private static final String USAGE = "<time> status|configure show|resource why [<argument> ...]";
     /** Other commands are refused before they run, because some act without asking the daemon. */
@@ -18,7 +18,7 @@ record AtCommand(Session session, Subshell subshell) {
     /** A time may be typed without quotes, as in {@code 5 min ago}. */
     private static final int MOST_TIME_WORDS = 3;
 
-    ShellCommand command() {
+    public ShellCommand command() {
         return ShellCommand.of("at", USAGE, ShellCommand.Arity.atLeast(2), this::run);
     }
 

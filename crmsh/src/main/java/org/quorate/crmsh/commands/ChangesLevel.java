@@ -15,11 +15,11 @@ import org.quorate.model.Difference;
 import org.quorate.model.Suggestion;
 
 /** {@code crm changes}: the commits of the configuration. */
-final class ChangesLevel implements Level {
+public final class ChangesLevel implements Level {
 
     private final Session session;
 
-    ChangesLevel(Session session) {
+    public ChangesLevel(Session session) {
         this.session = session;
     }
 

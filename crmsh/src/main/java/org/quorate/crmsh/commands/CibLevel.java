@@ -17,7 +17,7 @@ import org.quorate.model.Difference;
 import org.quorate.model.Suggestion;
 
 /** {@code crm cib}: shadow CIBs, copies of the configuration that do not affect the cluster. */
-final class CibLevel implements Level {
+public final class CibLevel implements Level {
 
     private static final String LIVE = "live";
     private static final List<String> NEW_WORDS = List.of("withstatus", "force", "--force", "empty");
@@ -30,7 +30,7 @@ final class CibLevel implements Level {
     /** The name used for an unnamed shadow CIB. Committing that shadow CIB deletes it. */
     private final String temporary = "tmp-" + ProcessHandle.current().pid();
 
-    CibLevel(Session session, ConfigureLevel configure) {
+    public CibLevel(Session session, ConfigureLevel configure) {
         this.session = session;
         this.staging = configure.staging();
         this.status = configure.status();

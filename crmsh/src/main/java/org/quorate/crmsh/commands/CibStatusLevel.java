@@ -17,7 +17,7 @@ import org.quorate.policy.play.SupposedResult;
 import org.quorate.policy.play.WhatIf;
 
 /** {@code crm cibstatus}: edits a copy of the status, to simulate how the cluster would respond. */
-final class CibStatusLevel implements Level {
+public final class CibStatusLevel implements Level {
 
     /** The names of OCF exit codes, in the order of their numbers. */
     private static final List<String> EXITS = List.of("success", "generic", "args", "unimplemented", "perm",
@@ -30,7 +30,7 @@ final class CibStatusLevel implements Level {
     private final SimulatedStatus status;
     private final List<ShellCommand> commands;
 
-    CibStatusLevel(Session session, ConfigureLevel configure) {
+    public CibStatusLevel(Session session, ConfigureLevel configure) {
         this.session = session;
         this.status = configure.status();
         commands = configure.staging().onLatest(List.of(

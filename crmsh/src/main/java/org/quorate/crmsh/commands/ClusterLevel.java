@@ -18,7 +18,7 @@ import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 
 /** {@code crm cluster}: starts and stops daemons, and lists the level's other commands. */
-final class ClusterLevel implements Level {
+public final class ClusterLevel implements Level {
 
     /** The timeout for a restart, which waits for running operations. */
     static final Duration RESTART_LIMIT = Duration.ofMinutes(5);
@@ -34,7 +34,7 @@ final class ClusterLevel implements Level {
     private final Session session;
     private final List<ShellCommand> commands;
 
-    ClusterLevel(Session session) {
+    public ClusterLevel(Session session) {
         this.session = session;
         var all = new ArrayList<>(List.of(
                 ShellCommand.of("start", "[--all|<node> ...] [--settings <file>]", Arity.ANY, this::start),

@@ -62,7 +62,7 @@ public final class CommandOptions {
     }
 
     /** Every value of an option that may be repeated. */
-    List<String> values(String name) {
+    public List<String> values(String name) {
         return values.getOrDefault(name, List.of());
     }
 

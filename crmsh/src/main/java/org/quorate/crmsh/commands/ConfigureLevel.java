@@ -18,7 +18,7 @@ public final class ConfigureLevel implements Level {
     private final CommitCommands commits;
     private final List<ShellCommand> commands;
 
-    ConfigureLevel(Session session) {
+    public ConfigureLevel(Session session) {
         this.session = session;
         staging = new Staging(session);
         status = new SimulatedStatus(session, staging, ShadowCibs.of(session.environment()));
@@ -44,7 +44,7 @@ public final class ConfigureLevel implements Level {
         return commands;
     }
 
-    Staging staging() {
+    public Staging staging() {
         return staging;
     }
 
@@ -53,11 +53,11 @@ public final class ConfigureLevel implements Level {
     }
 
     /** The latest configuration, with the staged changes. */
-    Configuration now() {
+    public Configuration now() {
         return staging.isChanged() ? staging.now() : Workspace.read(session).configuration();
     }
 
-    void verify() {
+    public void verify() {
         new CommitCommands(session, new Staging(session)).verify();
     }
 

@@ -6,12 +6,12 @@ import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.status.NodeLine;
 
 /** {@code crm corosync}: the state of membership. The other commands name what replaces corosync. */
-final class CorosyncLevel implements Level {
+public final class CorosyncLevel implements Level {
 
     private final Session session;
     private final List<ShellCommand> commands;
 
-    CorosyncLevel(Session session) {
+    public CorosyncLevel(Session session) {
         this.session = session;
         var settings = session.place().settings();
         var edit = "there is no corosync.conf. Addresses and links are in " + settings

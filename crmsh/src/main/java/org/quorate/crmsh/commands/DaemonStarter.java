@@ -16,7 +16,7 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.state.Command;
 
 /** Starts the local daemon: through systemd if systemd manages it, otherwise in a new process session. */
-final class DaemonStarter {
+public final class DaemonStarter {
 
     /** A restart has not failed while the cluster still waits for the daemon. */
     private static final Duration START_LIMIT = Command.NodeRestarting.WINDOW;
@@ -33,11 +33,11 @@ final class DaemonStarter {
 
     private final Session session;
 
-    DaemonStarter(Session session) {
+    public DaemonStarter(Session session) {
         this.session = session;
     }
 
-    void start(Optional<Path> settings) {
+    public void start(Optional<Path> settings) {
         var place = settings.isEmpty()
                 ? session.place()
                 : DaemonPlace.find(settings, session.options().socketFile(), System.getenv());
@@ -60,7 +60,7 @@ final class DaemonStarter {
     }
 
     /** Starts the daemon if an interrupted restart has left it off. False if there was no such restart. */
-    boolean finishRestart(Optional<Path> settings) {
+    public boolean finishRestart(Optional<Path> settings) {
         var place = session.place();
         if (!Files.exists(place.restartMark()) || answers(place)) {
             return false;
@@ -71,7 +71,7 @@ final class DaemonStarter {
     }
 
     /** Refuses if a new daemon could not start with the settings as they are now. */
-    void checkSettings() {
+    public void checkSettings() {
         var hosts = new Hosts(session, START_LIMIT);
         var checked = hosts.run(hosts.self(), Hosts.program("quorated", "check", "--settings",
                 session.place().settings().toAbsolutePath().toString()));
@@ -82,13 +82,13 @@ final class DaemonStarter {
         }
     }
 
-    boolean hasQuorum() {
+    public boolean hasQuorum() {
         return session.api().onCluster(() -> session.status(ANSWER_LIMIT))
                 .filter(status -> status.quorum().isQuorate()).isPresent();
     }
 
     /** A daemon answers before it has joined. */
-    void awaitQuorum() {
+    public void awaitQuorum() {
         long deadline = System.nanoTime() + START_LIMIT.toNanos();
         while (!hasQuorum()) {
             if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0) {
@@ -98,7 +98,7 @@ final class DaemonStarter {
         }
     }
 
-    static boolean answers(DaemonPlace place) {
+    public static boolean answers(DaemonPlace place) {
         if (!Files.exists(place.socket())) {
             return false;
         }
@@ -226,7 +226,7 @@ final class DaemonStarter {
     }
 
     /** Whether the daemon exits within the limit. It stops answering before it gives up its data folder. */
-    boolean waitUntilGone() {
+    public boolean waitUntilGone() {
         long deadline = System.nanoTime() + END_LIMIT.toNanos();
         var run = session.place().run();
         var ending = lockHolder(run);

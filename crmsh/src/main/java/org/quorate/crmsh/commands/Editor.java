@@ -8,16 +8,16 @@ import java.util.stream.Stream;
 import org.quorate.model.Durations;
 
 /** Hands a text to the operator's editor or to a filter program, in temporary files of mode 0600. */
-final class Editor {
+public final class Editor {
 
     private final Session session;
 
-    Editor(Session session) {
+    public Editor(Session session) {
         this.session = session;
     }
 
     /** Returns the edited text. Waits for the editor without a timeout. */
-    String edit(String text, String suffix) {
+    public String edit(String text, String suffix) {
         var environment = session.environment();
         var named = Stream
                 .of(session.preferences().get(Preference.EDITOR), environment.getOrDefault("VISUAL", ""),
@@ -40,7 +40,7 @@ final class Editor {
     }
 
     /** Pipes the text through a shell command and returns the output. */
-    String filter(String program, String text) {
+    public String filter(String program, String text) {
         return withFile(text, ".in", input -> withFile("", ".out", output -> {
             runUnattended("the filter", new ProcessBuilder("/bin/sh", "-c", program).inheritIO()
                     .redirectInput(input.toFile()).redirectOutput(output.toFile()));
@@ -49,7 +49,7 @@ final class Editor {
     }
 
     /** Saves an edited text whose commit was refused, and says where. */
-    void keep(String text) {
+    public void keep(String text) {
         try {
             var file = Files.writeString(Files.createTempFile("crm-edit-", ""), text);
             session.screen().errorLine("note: your text is kept; use it with: configure load update " + file);

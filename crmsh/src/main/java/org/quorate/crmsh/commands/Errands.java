@@ -14,10 +14,10 @@ import org.quorate.status.ClusterStatus;
 /**
  * Runs commands of {@code crm} on nodes: through their daemons where they answer, and otherwise through ssh.
  */
-record Errands(Session session, Hosts hosts, Duration limit) {
+public record Errands(Session session, Hosts hosts, Duration limit) {
 
     /** For a command that changes nothing. */
-    Hosts.Finished ask(String node, String... words) {
+    public Hosts.Finished ask(String node, String... words) {
         return give(node, words).filter(reply -> reply.has("exit")).map(reply -> finished(node, reply))
                 .orElseGet(() -> hosts.run(node, hosts.crm(words)));
     }
@@ -27,7 +27,8 @@ record Errands(Session session, Hosts hosts, Duration limit) {
      *
      * @param outcome what to print, as soon as this node's status shows that the command is done
      */
-    Hosts.Finished end(String node, Function<ClusterStatus, Optional<String>> outcome, String... words) {
+    public Hosts.Finished end(String node, Function<ClusterStatus, Optional<String>> outcome,
+            String... words) {
         long deadline = System.nanoTime() + limit.toNanos();
         return give(node, words)
                 .map(reply -> reply.has("exit") ? finished(node, reply) : await(node, outcome, deadline))

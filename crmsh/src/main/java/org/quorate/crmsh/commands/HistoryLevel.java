@@ -21,7 +21,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Suggestion;
 
 /** {@code crm history}: the cluster's past decisions and their results. */
-final class HistoryLevel implements Level {
+public final class HistoryLevel implements Level {
 
     private static final List<String> OPTIONS = List.of("--since", "--until", "--resource", "--node",
             "--json");
@@ -30,7 +30,7 @@ final class HistoryLevel implements Level {
     private final HistoryScope scope;
     private final List<ShellCommand> commands = new ArrayList<>();
 
-    HistoryLevel(Session session, Subshell subshell) {
+    public HistoryLevel(Session session, Subshell subshell) {
         this.session = session;
         scope = new HistoryScope(session);
         commands.addAll(List.of(

@@ -14,7 +14,7 @@ import org.quorate.model.Durations;
  * A shell command that is running for one host. Its streams are private temporary files, so a daemon that it
  * leaves behind cannot keep the caller waiting.
  */
-final class HostProcess implements AutoCloseable {
+public final class HostProcess implements AutoCloseable {
 
     /** The exit code of timeout(1). */
     private static final int TIMED_OUT = 124;
@@ -26,7 +26,7 @@ final class HostProcess implements AutoCloseable {
     private final Process process;
     private final long startedNanos = System.nanoTime();
 
-    HostProcess(String host, String command, byte[] input, Map<String, String> environment)
+    public HostProcess(String host, String command, byte[] input, Map<String, String> environment)
             throws IOException {
         this.host = host;
         this.folder = Files.createTempDirectory("crm-");
@@ -45,7 +45,7 @@ final class HostProcess implements AutoCloseable {
     }
 
     /** Waits until the command ends, the limit has passed since its start, or it has printed 64 MiB. */
-    Hosts.Finished await(Duration limit) throws IOException, InterruptedException {
+    public Hosts.Finished await(Duration limit) throws IOException, InterruptedException {
         var out = folder.resolve("out");
         var err = folder.resolve("err");
         boolean hasEnded;

@@ -18,10 +18,10 @@ import org.quorate.model.Problem;
 import org.quorate.model.ShellWord;
 
 /** Runs shell commands on nodes: directly on this one, through ssh on the others. */
-final class Hosts {
+public final class Hosts {
 
     /** The host name for this machine. It works even before the machine has a node name. */
-    static final String HERE = "localhost";
+    public static final String HERE = "localhost";
 
     private static final Pattern HOST = Pattern.compile("(\\w[\\w.-]*@)?[\\w:][\\w.:-]*");
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
@@ -33,7 +33,7 @@ final class Hosts {
     private final List<String> nodes;
 
     /** The result of a command on one host. */
-    static final class Finished {
+    public static final class Finished {
 
         private final String host;
         private final int exit;
@@ -47,31 +47,31 @@ final class Hosts {
             this.error = error;
         }
 
-        String host() {
+        public String host() {
             return host;
         }
 
-        int exit() {
+        public int exit() {
             return exit;
         }
 
-        byte[] bytes() {
+        public byte[] bytes() {
             return output;
         }
 
-        String text() {
+        public String text() {
             return new String(output, StandardCharsets.UTF_8);
         }
 
-        String error() {
+        public String error() {
             return error;
         }
 
-        Problem problem() {
+        public Problem problem() {
             return new Problem(host, "exit " + exit + (error.isEmpty() ? "" : ": " + error));
         }
 
-        Finished orRefuse() {
+        public Finished orRefuse() {
             if (exit != 0) {
                 throw Refusal.of(List.of(problem()));
             }
@@ -79,17 +79,25 @@ final class Hosts {
         }
     }
 
-    Hosts(Session session) {
+    public Hosts(Session session) {
         this(session, session.options().limit());
     }
 
-    /** @param limit how long each command may take */
-    Hosts(Session session, Duration limit) {
+    /**
+     * Uses another time limit than the usual one.
+     *
+     * @param limit how long each command may take
+     */
+    public Hosts(Session session, Duration limit) {
         this(session, limit, List.of());
     }
 
-    /** @param sshOptions more arguments for ssh, before the host */
-    Hosts(Session session, List<String> sshOptions) {
+    /**
+     * Uses more options for ssh.
+     *
+     * @param sshOptions more arguments for ssh, before the host
+     */
+    public Hosts(Session session, List<String> sshOptions) {
         this(session, session.options().limit(), sshOptions);
     }
 
@@ -109,33 +117,33 @@ final class Hosts {
     }
 
     /** Where Quorate is installed. The other nodes have it there too, or on their PATH. */
-    static Path home() {
+    public static Path home() {
         var home = System.getProperty("quorate.home", "");
         return Path.of(home.isEmpty() ? "/usr/lib/quorate" : home);
     }
 
     /** Joins words into a shell command line, quoting them as needed. */
-    static String line(String... words) {
+    public static String line(String... words) {
         return Arrays.stream(words).map(ShellWord::of).collect(Collectors.joining(" "));
     }
 
     /** A command line that runs {@code crm} or {@code quorated}, from QUORATE_BIN if the host sets it. */
-    static String program(String... words) {
+    public static String program(String... words) {
         return "PATH=${QUORATE_BIN:-" + line(home() + "/bin") + "}:$PATH " + line(words);
     }
 
     /** A command line that runs {@code crm} with the same settings file as this shell. */
-    String crm(String... words) {
+    public String crm(String... words) {
         return program("crm", "--settings", session.place().settings().toAbsolutePath().toString()) + " "
                 + line(words);
     }
 
-    String self() {
+    public String self() {
         return self;
     }
 
     /** The named nodes, or all if none is named. Without a daemon, the node list comes from the settings. */
-    List<String> nodes(List<String> named) {
+    public List<String> nodes(List<String> named) {
         if (nodes.isEmpty()) {
             throw Refusal.because("no nodes are known: quorated does not answer, and "
                     + session.place().settings() + " names no peer");
@@ -144,20 +152,20 @@ final class Hosts {
         return named.isEmpty() ? nodes : named.stream().distinct().toList();
     }
 
-    Finished run(String host, String command) {
+    public Finished run(String host, String command) {
         return run(host, command, new byte[0]);
     }
 
-    Finished run(String host, String command, byte[] input) {
+    public Finished run(String host, String command, byte[] input) {
         return runOnAll(List.of(host), command, input).getFirst();
     }
 
-    List<Finished> runOnAll(List<String> hosts, String command) {
+    public List<Finished> runOnAll(List<String> hosts, String command) {
         return runOnAll(hosts, command, new byte[0]);
     }
 
     /** Runs a command on all hosts at once. The results are in the order of the hosts. */
-    List<Finished> runOnAll(List<String> hosts, String command, byte[] input) {
+    public List<Finished> runOnAll(List<String> hosts, String command, byte[] input) {
         var lines = hosts.stream().map(host -> on(host, command)).toList();
         var running = new ArrayList<HostProcess>();
         try {
@@ -213,7 +221,7 @@ final class Hosts {
     }
 
     /** Prints each host's output under its name. Refuses if the command failed anywhere. */
-    void report(List<Finished> results) {
+    public void report(List<Finished> results) {
         for (var result : results) {
             session.say("[" + result.host() + "]");
             result.text().lines().forEach(session::say);
@@ -224,7 +232,7 @@ final class Hosts {
         refuseFailures(results);
     }
 
-    static void refuseFailures(List<Finished> results) {
+    public static void refuseFailures(List<Finished> results) {
         var problems = results.stream().filter(result -> result.exit() != 0).map(Finished::problem).toList();
         if (!problems.isEmpty()) {
             throw Refusal.of(problems);

@@ -12,11 +12,11 @@ import org.quorate.language.Printer.Arrangement;
 import org.quorate.crmsh.lint.Lint;
 
 /** {@code crm import}: converts files of other cluster managers into an equivalent configuration. */
-final class ImportLevel implements Level {
+public final class ImportLevel implements Level {
 
     private final List<ShellCommand> commands;
 
-    ImportLevel(Session session) {
+    public ImportLevel(Session session) {
         commands = List.of(ShellCommand.of("haresources", HaresourcesCommand.USAGE, Arity.of(1, 3),
                 new HaresourcesCommand(session)::run),
                 ShellCommand.of("keepalived", KeepalivedCommand.USAGE, Arity.atLeast(1),

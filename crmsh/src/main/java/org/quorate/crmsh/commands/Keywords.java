@@ -5,11 +5,11 @@ import java.util.List;
 import org.quorate.model.Suggestion;
 
 /** Checks the arguments that a command takes from a fixed list. */
-final class Keywords {
+public final class Keywords {
 
     private Keywords() {}
 
-    static void check(String command, List<String> words, Collection<String> allowed) {
+    public static void check(String command, List<String> words, Collection<String> allowed) {
         for (var word : words) {
             if (!allowed.contains(word)) {
                 var hint = Suggestion.hint(word, allowed);

@@ -11,30 +11,34 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 
 /** Looks up the objects that a command names. Refuses an unknown name and suggests the nearest one. */
-final class KnownNames {
+public final class KnownNames {
 
     private KnownNames() {}
 
-    /** @param kind the kind of object for the error message, such as "node" */
-    static void check(String kind, String name, Collection<String> known) {
+    /**
+     * Refuses a name that is not among the known ones.
+     *
+     * @param kind the kind of object for the error message, such as "node"
+     */
+    public static void check(String kind, String name, Collection<String> known) {
         if (!known.contains(name)) {
             throw Refusal.because("there is no " + kind + " '" + name + "'" + Suggestion.hint(name, known));
         }
     }
 
-    static NodeLine node(ClusterStatus status, String name) {
+    public static NodeLine node(ClusterStatus status, String name) {
         check("node", name, status.nodeNames());
         return status.node(name).orElseThrow();
     }
 
-    static Resource resource(Configuration configuration, String id) {
+    public static Resource resource(Configuration configuration, String id) {
         check("resource", id,
                 configuration.resources().stream().map(resource -> resource.id().value()).toList());
         return configuration.resource(new ResourceId(id)).orElseThrow();
     }
 
     /** The named resources. A tag stands for the resources in it. */
-    static List<ResourceId> resources(Configuration configuration, List<String> ids) {
+    public static List<ResourceId> resources(Configuration configuration, List<String> ids) {
         return ids.stream().map(id -> resource(configuration, id))
                 .flatMap(resource -> resource instanceof Resource.Tag tag
                         ? configuration.resources().stream().map(Resource::id)
@@ -43,7 +47,7 @@ final class KnownNames {
                 .distinct().toList();
     }
 
-    static Resource.Primitive primitive(Configuration configuration, String id) {
+    public static Resource.Primitive primitive(Configuration configuration, String id) {
         check("primitive", id,
                 configuration.primitives().stream().map(primitive -> primitive.id().value()).toList());
         return configuration.primitive(new ResourceId(id)).orElseThrow();

@@ -26,7 +26,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
 /** {@code crm lint}: finds mistakes in the current configuration or in a file. */
-final class LintCommand {
+public final class LintCommand {
 
     static final MachineFacts MACHINE = new ThisMachine();
 
@@ -36,12 +36,12 @@ final class LintCommand {
 
     private final Session session;
 
-    LintCommand(Session session) {
+    public LintCommand(Session session) {
         this.session = session;
     }
 
     /** Prints one line per finding on standard output. The exit code is 1 if there are any. */
-    void run(Arguments arguments) {
+    public void run(Arguments arguments) {
         var findings = arguments.size() == 0
                 ? Lint.findings(Workspace.read(session).configuration(), MACHINE)
                 : ofFile(arguments.text(0));

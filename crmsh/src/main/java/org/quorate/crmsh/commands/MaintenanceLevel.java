@@ -7,12 +7,12 @@ import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 
 /** {@code crm maintenance}: maintenance mode of the whole cluster or of one resource. */
-final class MaintenanceLevel implements Level {
+public final class MaintenanceLevel implements Level {
 
     private final Session session;
     private final List<ShellCommand> commands;
 
-    MaintenanceLevel(Session session) {
+    public MaintenanceLevel(Session session) {
         this.session = session;
         commands = List.of(
                 ShellCommand.of("on", "[<rsc>]", Arity.of(0, 1), arguments -> set(arguments, "true")),

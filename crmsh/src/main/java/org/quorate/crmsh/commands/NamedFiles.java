@@ -6,17 +6,17 @@ import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
 
 /** Reads the files that commands name. */
-final class NamedFiles {
+public final class NamedFiles {
 
     private NamedFiles() {}
 
     /** The text of a file that a command names, or of standard input for {@code -}. */
-    static String read(String file) {
+    public static String read(String file) {
         return readFile(file).text();
     }
 
     /** Like {@link #read}, but also returns the file's format. */
-    static SavedFile readFile(String file) {
+    public static SavedFile readFile(String file) {
         try (var in = file.equals("-") ? null : java.nio.file.Files.newInputStream(Path.of(file))) {
             var saved = SavedFile.read(in == null ? System.in : in);
             if (!saved.problems().isEmpty()) {

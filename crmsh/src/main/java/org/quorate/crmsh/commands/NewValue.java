@@ -1,7 +1,7 @@
 package org.quorate.crmsh.commands;
 
 /** A name and its new value, typed as {@code NAME VALUE} or {@code NAME=VALUE}. */
-record NewValue(String name, String value) {
+public record NewValue(String name, String value) {
 
     /**
      * Parses the last arguments of a command.

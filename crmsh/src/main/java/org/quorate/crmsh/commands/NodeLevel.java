@@ -14,13 +14,13 @@ import org.quorate.state.NodeStatus;
 import org.quorate.status.NodeLine;
 
 /** {@code crm node}: shows nodes, and takes them out of service and back. */
-final class NodeLevel implements Level {
+public final class NodeLevel implements Level {
 
     private final Session session;
     private final NodeAttributeCommands attributes;
     private final List<ShellCommand> commands;
 
-    NodeLevel(Session session) {
+    public NodeLevel(Session session) {
         this.session = session;
         this.attributes = new NodeAttributeCommands(session);
         commands = List.of(

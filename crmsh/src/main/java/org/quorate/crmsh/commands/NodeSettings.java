@@ -12,11 +12,11 @@ import org.quorate.crmsh.client.DaemonPlace;
  * The settings that the shell reads from quorated.conf. A missing or invalid file is left for the daemon to
  * report.
  */
-record NodeSettings(Map<String, String> values) {
+public record NodeSettings(Map<String, String> values) {
 
     private static final String PEER = "peer.";
 
-    static NodeSettings read(Path file) {
+    public static NodeSettings read(Path file) {
         return new NodeSettings(DaemonPlace.values(file));
     }
 
@@ -31,11 +31,11 @@ record NodeSettings(Map<String, String> values) {
     }
 
     /** The host of a peer's log address. */
-    Optional<String> host(String node) {
+    public Optional<String> host(String node) {
         return words(node).skip(1).findFirst().map(address -> address.replaceAll("^\\[|]?:\\d+$", ""));
     }
 
-    List<String> heartbeats(String node) {
+    public List<String> heartbeats(String node) {
         return words(node).skip(2).toList();
     }
 

@@ -21,16 +21,16 @@ import org.quorate.pacemaker.Tools;
 import org.quorate.state.ClusterState;
 
 /** Runs Quorate's versions of Pacemaker's query tools: in the daemon, or in this process on a CIB file. */
-final class PacemakerTools {
+public final class PacemakerTools {
 
     private final Session session;
 
-    PacemakerTools(Session session) {
+    public PacemakerTools(Session session) {
         this.session = session;
     }
 
     /** Returns the tool's output. Refuses with the tool's message if it fails. */
-    String output(String tool, String... arguments) {
+    public String output(String tool, String... arguments) {
         var file = session.cibFile();
         if (file.isPresent()) {
             return onFile(file.get().toString(), tool, List.of(arguments));
@@ -45,12 +45,12 @@ final class PacemakerTools {
     }
 
     /** The cluster's CIB, also while a shadow CIB is in use. */
-    Cib liveCib() {
+    public Cib liveCib() {
         return CibXml.read(onCluster("cibadmin", List.of("-Q")).getBytes(StandardCharsets.UTF_8));
     }
 
     /** The {@code node_state} elements of the CIB. */
-    List<Element> nodeStates() {
+    public List<Element> nodeStates() {
         return CibXml.read(output("cibadmin", "-Q").getBytes(StandardCharsets.UTF_8)).nodeStates();
     }
 

@@ -43,11 +43,11 @@ public enum Preference {
                         + Suggestion.hint(word, Arrays.stream(values()).map(Preference::word).toList())));
     }
 
-    String word() {
+    public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    String usage() {
+    public String usage() {
         return choices.isEmpty() ? "<program>" : choices;
     }
 

@@ -13,9 +13,9 @@ import org.quorate.display.StatusFailures;
  * @param key such as {@code monitor_10000}
  * @param at when the result last changed, in ISO 8601; empty if not recorded
  */
-record RecordedOperation(String node, String resource, String key, long exit, String at, long tookMs) {
+public record RecordedOperation(String node, String resource, String key, long exit, String at, long tookMs) {
 
-    static List<RecordedOperation> of(List<Element> nodeStates) {
+    public static List<RecordedOperation> of(List<Element> nodeStates) {
         var all = new ArrayList<RecordedOperation>();
         for (var node : nodeStates) {
             var resources = node.child("lrm").flatMap(lrm -> lrm.child("lrm_resources"))
@@ -39,16 +39,16 @@ record RecordedOperation(String node, String resource, String key, long exit, St
         return text.matches("-?\\d{1,12}") ? Long.parseLong(text) : 0;
     }
 
-    String line() {
+    public String line() {
         return resource + " on " + node + ": "
                 + (key.equals("monitor_0") ? "probe" : StatusFailures.operation(key)) + ", exit " + exit;
     }
 
-    String lineWithTimes() {
+    public String lineWithTimes() {
         return at.isEmpty() ? line() : line() + ", at " + at + ", took " + tookMs + "ms";
     }
 
-    Json json() {
+    public Json json() {
         return Json.object().put("resource", resource).put("node", node).put("operation", key)
                 .put("exit", exit).putUnlessEmpty("at", at).put("took", tookMs + "ms").done();
     }

@@ -8,11 +8,12 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.model.Problem;
 
 /** Turns a reply of the daemon into its body, or into an error for the user. */
-record Replies(DaemonPlace place) {
+public record Replies(DaemonPlace place) {
 
-    static final String NOT_RUNNING = "quorated is not running";
+    public static final String NOT_RUNNING = "quorated is not running";
 
-    static final String NO_CLUSTER = "this machine is in no cluster yet: it has no " + DaemonPlace.SETTINGS
+    public static final String NO_CLUSTER = "this machine is in no cluster yet: it has no "
+            + DaemonPlace.SETTINGS
             + "\n  make one: crm cluster init\n  join one: type 'crm cluster token' on one of its nodes";
     private static final int NOT_AGREED = 503;
     private static final int OUTCOME_UNKNOWN = 504;

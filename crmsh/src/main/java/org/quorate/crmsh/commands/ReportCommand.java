@@ -13,11 +13,11 @@ import org.quorate.crmsh.history.ReportArchive;
 import org.quorate.crmsh.history.SavedReport;
 
 /** {@code crm report}: collects diagnostic data for someone else to analyse. */
-record ReportCommand(Session session) {
+public record ReportCommand(Session session) {
 
     private static final String SUFFIX = ".tar.gz";
 
-    ShellCommand command() {
+    public ShellCommand command() {
         return ShellCommand.of("report", "[<option> ...] [<dest>]", ShellCommand.Arity.ANY, arguments -> {
             var options = ReportOptions.read(arguments.texts());
             if (options.has(ReportOptions.NODE_FILES)) {

@@ -30,7 +30,7 @@ import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
 
 /** Collects the files of a report. Unavailable data causes a warning and is listed in the description. */
-final class ReportContents {
+public final class ReportContents {
 
     /** The number of most recent transitions, commits and incidents that are included in full. */
     private static final int MOST_IN_FULL = 20;
@@ -47,12 +47,12 @@ final class ReportContents {
     private final SortedMap<String, String> files = new TreeMap<>();
     private final List<String> missing = new ArrayList<>();
 
-    ReportContents(Session session, ReportOptions options) {
+    public ReportContents(Session session, ReportOptions options) {
         this.session = session;
         this.options = options;
     }
 
-    SortedMap<String, String> collect() {
+    public SortedMap<String, String> collect() {
         var patterns = options.words("-p").stream().map(PastQueries::pattern).toList();
         ask(STATUS, "");
         var self = reply(STATUS).map(status -> status.text("node")).orElse("local");

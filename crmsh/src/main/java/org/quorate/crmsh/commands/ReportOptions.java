@@ -14,7 +14,8 @@ import org.quorate.crmsh.history.TimeWords;
  *
  * @param given the values of each option, by its short form
  */
-record ReportOptions(Instant from, Instant until, Map<String, List<String>> given, String destination) {
+public record ReportOptions(Instant from, Instant until, Map<String, List<String>> given,
+        String destination) {
 
     /** Prints this node's files as JSON. A report on another node calls it through ssh. */
     static final String NODE_FILES = "--node-files";

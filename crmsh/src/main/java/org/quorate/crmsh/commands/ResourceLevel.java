@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 
 /** {@code crm resource}: the table of its commands. */
-final class ResourceLevel implements Level {
+public final class ResourceLevel implements Level {
 
     private static final String RESOURCES = "<rsc> [<rsc> ...]";
     private static final String RELOCATION = "<rsc> [<node>] [<lifetime>] [--at <time>] [force]";
@@ -13,7 +13,7 @@ final class ResourceLevel implements Level {
     private final Session session;
     private final List<ShellCommand> commands;
 
-    ResourceLevel(Session session) {
+    public ResourceLevel(Session session) {
         this.session = session;
         commands = Stream.of(queries(), changes(), values()).flatMap(List::stream).toList();
     }

@@ -19,14 +19,14 @@ import org.quorate.model.Role;
 import org.quorate.status.ResourceLine;
 
 /** The commands of {@code crm resource} that show where resources run, and why. */
-final class ResourceQueries {
+public final class ResourceQueries {
 
     private static final String NODE = "--node";
 
     private final Session session;
     private final PacemakerTools tools;
 
-    ResourceQueries(Session session) {
+    public ResourceQueries(Session session) {
         this.session = session;
         this.tools = new PacemakerTools(session);
     }
@@ -132,7 +132,7 @@ final class ResourceQueries {
         }
     }
 
-    void scores(Arguments arguments) {
+    public void scores(Arguments arguments) {
         if (session.isOnFile() && !arguments.wantsJson()) {
             session.say(tools.output("crm_simulate", "-Ls"));
             return;

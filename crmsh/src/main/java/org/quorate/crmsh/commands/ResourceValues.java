@@ -10,7 +10,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 
 /** {@code resource meta}, {@code param} and {@code utilization}: one value of one resource. */
-final class ResourceValues {
+public final class ResourceValues {
 
     private final Session session;
 
@@ -66,7 +66,7 @@ final class ResourceValues {
     }
 
     /** The utilization sets of a resource or node after {@code set} or {@code delete}. */
-    static List<NvSet> changedUtilization(ValueCommand command, List<NvSet> sets) {
+    public static List<NvSet> changedUtilization(ValueCommand command, List<NvSet> sets) {
         if (command.verb().equals("delete")) {
             var _ = command.valueIn(ValueCommand.merged(sets));
             return without(sets, command.name()).stream().filter(set -> !set.isRedundant()).toList();

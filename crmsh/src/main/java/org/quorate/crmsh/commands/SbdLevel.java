@@ -8,7 +8,7 @@ import org.quorate.model.EnumWords;
 import org.quorate.status.NodeLine;
 
 /** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */
-final class SbdLevel implements Level {
+public final class SbdLevel implements Level {
 
     static final String ADVICE = "there is no SBD. A node that loses its lease stops its own resources;"
             + " 'watchdog = auto' in quorated.conf resets one that hangs";
@@ -16,7 +16,7 @@ final class SbdLevel implements Level {
     private final Session session;
     private final List<ShellCommand> commands;
 
-    SbdLevel(Session session) {
+    public SbdLevel(Session session) {
         this.session = session;
         commands = List.of(ShellCommand.of("status", "", Arity.NONE, this::status).withJson(),
                 ShellCommand.replaced("configure",

@@ -49,7 +49,7 @@ public interface Screen {
     record Traits(int width, boolean isTerminal, boolean hasKeyboard, boolean hasColours,
             boolean isUnicode) {
 
-        Viewport viewport() {
+        public Viewport viewport() {
             return new Viewport(width, new Paint(hasColours), isUnicode);
         }
     }

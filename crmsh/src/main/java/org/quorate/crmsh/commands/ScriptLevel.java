@@ -18,7 +18,7 @@ import org.quorate.language.Printer.Arrangement;
 import org.quorate.model.OptionKind;
 
 /** {@code crm script}: wizards that configure a service from a few parameters. */
-final class ScriptLevel implements Level {
+public final class ScriptLevel implements Level {
 
     private static final String PARAMETERS = "<script> [<name>=<value> ...]";
 
@@ -26,8 +26,12 @@ final class ScriptLevel implements Level {
     private final Staging staging;
     private final Runnable afterChange;
 
-    /** @param afterChange commits, unless the shell is inside {@code configure} */
-    ScriptLevel(Session session, Staging staging, Runnable afterChange) {
+    /**
+     * Works on the staged configuration.
+     *
+     * @param afterChange commits, unless the shell is inside {@code configure}
+     */
+    public ScriptLevel(Session session, Staging staging, Runnable afterChange) {
         this.session = session;
         this.staging = staging;
         this.afterChange = afterChange;

@@ -20,7 +20,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.SealedValues;
 
 /** Carries the sealed values of a configuration from one cluster to another. */
-record SealedTexts(Session session) {
+public record SealedTexts(Session session) {
 
     private static final String CALL = "/v1/secrets";
 
@@ -29,13 +29,13 @@ record SealedTexts(Session session) {
     }
 
     /** The value of each sealed text. */
-    SortedMap<String, String> opened(Configuration configuration) {
+    public SortedMap<String, String> opened(Configuration configuration) {
         return session.api().onCluster(() -> session.api().ask(CALL,
                 Json.object().put("open", Json.texts(texts(configuration))))).texts("opened");
     }
 
     /** A parameter that has its value already keeps its text. Another text would restart the resource. */
-    Configuration sealedHere(Configuration saved, Map<String, String> values, Configuration present) {
+    public Configuration sealedHere(Configuration saved, Map<String, String> values, Configuration present) {
         var opened = opened(present);
         var places = SealedValues.of(saved).stream().filter(place -> values.containsKey(place.value()))
                 .toList();

@@ -16,7 +16,7 @@ import org.quorate.model.Suggestion;
  * {@code tag:ID}, {@code related:ID} or {@code changed}. Terms are joined from left to right by {@code and}
  * or {@code or}; the default is {@code or}.
  */
-final class Selection {
+public final class Selection {
 
     static final String CHANGED = "changed";
 
@@ -35,7 +35,7 @@ final class Selection {
     private final Predicate<Printer.Entry> isChanged;
 
     /** For a configuration without staged changes. */
-    Selection(List<String> terms, Configuration configuration) {
+    public Selection(List<String> terms, Configuration configuration) {
         this(terms, configuration, _ -> false);
     }
 
@@ -45,7 +45,7 @@ final class Selection {
         this.isChanged = isChanged;
     }
 
-    boolean takes(Printer.Entry entry) {
+    public boolean takes(Printer.Entry entry) {
         boolean isTaken = terms.isEmpty();
         for (int i = 0; i < terms.size(); i++) {
             if (!isOperator(i)) {

@@ -47,11 +47,11 @@ public final class Session implements AutoCloseable {
         this(screen, options, place, () -> LocalAgents.ofThisMachine(place.run()));
     }
 
-    Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine) {
+    public Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine) {
         this(screen, options, place, machine, System.getenv());
     }
 
-    Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine,
+    public Session(Screen screen, ShellOptions options, DaemonPlace place, Supplier<LocalAgents> machine,
             Map<String, String> environment) {
         this.environment = environment;
         this.machine = machine;
@@ -67,21 +67,21 @@ public final class Session implements AutoCloseable {
     }
 
     /** Directs all further commands to a shadow CIB. */
-    void workOn(String name, Path file) {
+    public void workOn(String name, Path file) {
         api.useFile(file);
         shadow = Optional.of(name);
         cibFile = Optional.of(file);
     }
 
     /** Directs all further commands to the cluster. */
-    void workOnCluster() {
+    public void workOnCluster() {
         cibFile = place.cib();
         api.useCluster();
         shadow = Optional.empty();
     }
 
     /** The shadow CIB in use. */
-    Optional<String> shadow() {
+    public Optional<String> shadow() {
         return shadow;
     }
 
@@ -90,12 +90,12 @@ public final class Session implements AutoCloseable {
         return cibFile;
     }
 
-    boolean isOnFile() {
+    public boolean isOnFile() {
         return cibFile.isPresent();
     }
 
     /** The environment of the shell and of the programs that it starts. */
-    Map<String, String> environment() {
+    public Map<String, String> environment() {
         return environment;
     }
 
@@ -103,7 +103,7 @@ public final class Session implements AutoCloseable {
         return options.preferences();
     }
 
-    void prefer(UserPreferences changed) {
+    public void prefer(UserPreferences changed) {
         options = options.withPreferences(changed);
     }
 
@@ -124,7 +124,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** The agents that this machine has, whether or not a daemon runs. */
-    LocalAgents localAgents() {
+    public LocalAgents localAgents() {
         if (local == null) {
             try {
                 local = machine.get();
@@ -155,7 +155,7 @@ public final class Session implements AutoCloseable {
      * Prints lines, or with {@code --json} an object that has them as a list. Either way a terminal gets no
      * secret.
      */
-    void sayLines(Arguments arguments, String field, List<String> lines) {
+    public void sayLines(Arguments arguments, String field, List<String> lines) {
         if (arguments.wantsJson()) {
             sayHiding(Json.object().put(field, Json.texts(lines)).done());
         } else {
@@ -164,7 +164,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Prints a text, or with {@code --json} an object that has it. */
-    void sayValue(Arguments arguments, String field, String text) {
+    public void sayValue(Arguments arguments, String field, String text) {
         if (arguments.wantsJson()) {
             say(field, Json.text(text));
         } else {
@@ -173,7 +173,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Prints JSON that may hold parts of the configuration, as {@link #sayConfiguration} prints text. */
-    void sayHiding(Json value) {
+    public void sayHiding(Json value) {
         say(isTerminal ? new Redaction(_ -> false).of(value) : value);
     }
 
@@ -186,7 +186,7 @@ public final class Session implements AutoCloseable {
      * Prints part of the configuration. Secrets are hidden on a terminal; a pipe gets them, as it may be a
      * backup.
      */
-    void sayConfiguration(String configuration) {
+    public void sayConfiguration(String configuration) {
         var text = isTerminal ? Secrets.inText(configuration) : configuration;
         if (preferences().hasOutput("uppercase")) {
             var painted = OutputStyle.withUpperCaseKeywords(Highlight.of(text));
@@ -198,7 +198,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    void warn(List<Problem> warnings) {
+    public void warn(List<Problem> warnings) {
         warnings.stream().limit(Limits.ERRORS).forEach(warning -> screen.errorLine("warning: " + warning));
         if (warnings.size() > Limits.ERRORS) {
             screen.errorLine("warning: and " + (warnings.size() - Limits.ERRORS) + " more");
@@ -209,7 +209,7 @@ public final class Session implements AutoCloseable {
      * Records the command line as the default commit message. With {@code -w}, also records the failures that
      * already exist.
      */
-    void startLine(String typed) {
+    public void startLine(String typed) {
         line = typed;
         if (options.has(ShellOptions.Flag.WAIT) && newFailures.isEmpty()) {
             newFailures = Optional.of(NewFailures.beginning(this));
@@ -233,7 +233,7 @@ public final class Session implements AutoCloseable {
     /**
      * Whether commands come from a user at the prompt, who can be asked to confirm.
      */
-    boolean isAtPrompt() {
+    public boolean isAtPrompt() {
         return options.has(ShellOptions.Flag.PROMPT) && !options.has(ShellOptions.Flag.FORCE);
     }
 
@@ -255,17 +255,17 @@ public final class Session implements AutoCloseable {
     }
 
     /** The daemon's reply as it came, for {@code --json}. */
-    JsonAt clusterStatusJson() {
+    public JsonAt clusterStatusJson() {
         requireCluster();
         return get("/v1/status");
     }
 
     /** The status as soon as it has changed, and at the latest after a second. */
-    ClusterStatus nextStatus(ClusterStatus known) {
+    public ClusterStatus nextStatus(ClusterStatus known) {
         return StatusJson.status(get("/v1/status?since=" + known.source().revision() + "&limit=1s"));
     }
 
-    void requireCluster() {
+    public void requireCluster() {
         if (cibFile.isPresent()) {
             throw Refusal.because("this needs a running cluster, and the shell works on " + cibFile.get());
         }
@@ -281,12 +281,12 @@ public final class Session implements AutoCloseable {
     }
 
     /** Commits edits immediately, without a version check, and prints the cluster's warnings. */
-    void edit(List<ConfigurationEdit> edits) {
+    public void edit(List<ConfigurationEdit> edits) {
         edit(edits, Json.object());
     }
 
     /** Commits edits only if the configuration still has that version. */
-    void edit(List<ConfigurationEdit> edits, long baseVersion) {
+    public void edit(List<ConfigurationEdit> edits, long baseVersion) {
         edit(edits, Json.object().put("baseVersion", baseVersion));
     }
 
@@ -298,17 +298,17 @@ public final class Session implements AutoCloseable {
     }
 
     /** Prints the warnings and notes with which the cluster has accepted a change. */
-    void committed(JsonAt reply) {
+    public void committed(JsonAt reply) {
         reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems).ifPresent(this::warn);
         reply.list("notes", JsonAt::text).forEach(note -> screen.errorLine("note: " + note));
     }
 
-    String message() {
+    public String message() {
         return options.message().isEmpty() ? line : options.message();
     }
 
     /** With {@code -w}, waits until the cluster has settled. Refuses if a new failure was not recovered. */
-    void waitIfAsked() {
+    public void waitIfAsked() {
         var failed = waitAndListFailures();
         if (!failed.isEmpty()) {
             throw Refusal.of(failed);
@@ -316,7 +316,7 @@ public final class Session implements AutoCloseable {
     }
 
     /** Like {@link #waitIfAsked}, but returns the unrecovered failures instead of refusing. */
-    List<Problem> waitAndListFailures() {
+    public List<Problem> waitAndListFailures() {
         if (options.has(ShellOptions.Flag.WAIT)) {
             api.waitUntil("settled", options.limit());
             var done = newFailures;

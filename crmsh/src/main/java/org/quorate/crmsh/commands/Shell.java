@@ -34,7 +34,7 @@ public final class Shell {
         this.path = new LevelPath(root);
     }
 
-    Session session() {
+    public Session session() {
         return session;
     }
 

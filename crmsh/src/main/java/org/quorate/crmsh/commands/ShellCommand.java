@@ -22,18 +22,18 @@ public record ShellCommand(String name, List<String> aliases, String usage, Arit
     /** The allowed number of arguments. */
     public record Arity(int least, int most) {
 
-        static final Arity NONE = new Arity(0, 0);
-        static final Arity ANY = new Arity(0, Integer.MAX_VALUE);
+        public static final Arity NONE = new Arity(0, 0);
+        public static final Arity ANY = new Arity(0, Integer.MAX_VALUE);
 
-        static Arity of(int least, int most) {
+        public static Arity of(int least, int most) {
             return new Arity(least, most);
         }
 
-        static Arity atLeast(int least) {
+        public static Arity atLeast(int least) {
             return new Arity(least, Integer.MAX_VALUE);
         }
 
-        boolean allows(int words) {
+        public boolean allows(int words) {
             return words >= least && words <= most;
         }
     }
@@ -55,26 +55,26 @@ public record ShellCommand(String name, List<String> aliases, String usage, Arit
     }
 
     /** A crmsh command that Quorate does not support. It fails and names its replacement. */
-    static ShellCommand replaced(String name, String advice) {
+    public static ShellCommand replaced(String name, String advice) {
         return of(name, "", Arity.ANY, new Advice(name + ": " + advice));
     }
 
-    static ShellCommand of(String name, String usage, Arity arity, Action action) {
+    public static ShellCommand of(String name, String usage, Arity arity, Action action) {
         return new ShellCommand(name, List.of(), usage, arity, action);
     }
 
     /** The message that names the replacement; empty unless the command is {@link #replaced}. */
-    Optional<String> advice() {
+    public Optional<String> advice() {
         return action instanceof Advice(var text) ? Optional.of(text) : Optional.empty();
     }
 
     /** The same command with the option {@code --json}; see {@link Arguments#wantsJson}. */
-    ShellCommand withJson() {
+    public ShellCommand withJson() {
         return new ShellCommand(name, aliases, (usage + " " + JSON_USAGE).strip(), arity, action);
     }
 
     /** Takes {@code --json} out of the words. In {@code OBJECT set NAME --json} it is a value and stays. */
-    Arguments arguments(Token word, List<Token> words) {
+    public Arguments arguments(Token word, List<Token> words) {
         if (!usage.endsWith(JSON_USAGE) || (words.size() > 1 && words.get(1).text().equals("set"))) {
             return new Arguments(word, words);
         }
@@ -82,7 +82,7 @@ public record ShellCommand(String name, List<String> aliases, String usage, Arit
         return new Arguments(word, others, others.size() < words.size());
     }
 
-    ShellCommand alias(String... others) {
+    public ShellCommand alias(String... others) {
         return new ShellCommand(name, List.of(others), usage, arity, action);
     }
 }

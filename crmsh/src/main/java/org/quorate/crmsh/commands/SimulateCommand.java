@@ -37,19 +37,20 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhatIf;
 
 /** {@code crm simulate}: shows the actions that a cluster would take, and the resulting state. */
-final class SimulateCommand {
+public final class SimulateCommand {
 
-    static final String USAGE = "--input <file>|--live|--inputs <dir> --out <dir> [--json] [<option> ...]";
+    public static final String USAGE = "--input <file>|--live|--inputs <dir> --out <dir>"
+            + " [--json] [<option> ...]";
 
     private final Session session;
     private final InstantSource clock;
 
-    SimulateCommand(Session session, InstantSource clock) {
+    public SimulateCommand(Session session, InstantSource clock) {
         this.session = session;
         this.clock = clock;
     }
 
-    void run(Arguments arguments) {
+    public void run(Arguments arguments) {
         var options = options(arguments.texts().stream()
                 .flatMap(word -> word.equals("--json") ? Stream.of("--format", "json") : Stream.of(word))
                 .toList());

@@ -14,7 +14,7 @@ import org.quorate.model.OptionKind;
 import org.quorate.model.Tickets;
 
 /** {@code crm site}: the tickets that this site holds. */
-final class SiteLevel implements Level {
+public final class SiteLevel implements Level {
 
     private static final String GRANTED = "granted";
     private static final String LAST_GRANTED = "last-granted";
@@ -23,7 +23,7 @@ final class SiteLevel implements Level {
     private final Session session;
     private final List<ShellCommand> commands;
 
-    SiteLevel(Session session) {
+    public SiteLevel(Session session) {
         this.session = session;
         commands = List
                 .of(ShellCommand.of("ticket", "grant|revoke|standby|activate|show|time|delete <ticket>",

@@ -14,7 +14,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Validation;
 
 /** Holds the shell's {@link Workspace}, checks edits before staging them, and commits them. */
-final class Staging {
+public final class Staging {
 
     private final Session session;
     private Optional<Workspace> workspace = Optional.empty();
@@ -23,12 +23,13 @@ final class Staging {
     /** The text from the editor. It is saved if the commit fails, so that the user need not retype it. */
     private String editedText = "";
 
-    Staging(Session session) {
+    public Staging(Session session) {
         this.session = session;
     }
 
     /** Prints the plan for edits of the current configuration and commits them; false if there are none. */
-    static boolean commitAtOnce(Session session, Function<Configuration, List<ConfigurationEdit>> edits,
+    public static boolean commitAtOnce(Session session,
+            Function<Configuration, List<ConfigurationEdit>> edits,
             String message) {
         var staging = new Staging(session);
         staging.workspace().stage(edits.apply(staging.workspace().now()));
@@ -41,7 +42,7 @@ final class Staging {
         return true;
     }
 
-    Workspace workspace() {
+    public Workspace workspace() {
         if (workspace.isEmpty()) {
             workspace = Optional.of(Workspace.open(session));
         }
@@ -49,11 +50,11 @@ final class Staging {
     }
 
     /** The configuration with the staged changes. */
-    Configuration now() {
+    public Configuration now() {
         return workspace().now();
     }
 
-    boolean isChanged() {
+    public boolean isChanged() {
         return workspace.filter(Workspace::isChanged).isPresent();
     }
 
@@ -125,14 +126,14 @@ final class Staging {
     }
 
     /** Prints new lint findings and the plan. Returns true if either calls for confirmation. */
-    boolean announce() {
+    public boolean announce() {
         var mistakes = Lint.added(workspace().base(), now(), LintCommand.MACHINE);
         session.warn(mistakes);
         return CommitPlan.tell(session, workspace()) || !mistakes.isEmpty();
     }
 
     /** The changes stay staged if the commit is refused. */
-    void commit(boolean isForced, String message) {
+    public void commit(boolean isForced, String message) {
         workspace().commit(isForced || isForced(), message);
         boolean failureIsError = mustRun;
         discard();

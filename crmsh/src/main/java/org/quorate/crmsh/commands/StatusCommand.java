@@ -18,7 +18,7 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.status.Outlook;
 
 /** {@code crm status}: prints the status once, or after every change with {@code --watch}. */
-final class StatusCommand {
+public final class StatusCommand {
 
     /** How long one call of {@code --watch} waits for a change before it asks again. */
     private static final Duration WATCH = Duration.ofSeconds(30);
@@ -33,11 +33,11 @@ final class StatusCommand {
 
     private final Session session;
 
-    StatusCommand(Session session) {
+    public StatusCommand(Session session) {
         this.session = session;
     }
 
-    void run(Arguments arguments) {
+    public void run(Arguments arguments) {
         for (var word : arguments.texts()) {
             if (!OPTIONS.contains(word)) {
                 throw Refusal.usage("status: unknown option '" + word + "'"

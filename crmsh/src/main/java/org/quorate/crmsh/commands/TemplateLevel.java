@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 
 /** {@code crm template}: crmsh's older wizards. Each command only names its replacement. */
-final class TemplateLevel implements Level {
+public final class TemplateLevel implements Level {
 
     @Override
     public String name() {

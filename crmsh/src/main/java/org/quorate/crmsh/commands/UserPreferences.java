@@ -80,16 +80,16 @@ public record UserPreferences(Map<Preference, String> values, @Nullable Path fil
         return new UserPreferences(changed, file);
     }
 
-    UserPreferences reset() {
+    public UserPreferences reset() {
         return new UserPreferences(Map.of(), file);
     }
 
     /** The preferences in the file, without this session's unsaved changes. */
-    UserPreferences saved() {
+    public UserPreferences saved() {
         return file == null ? DEFAULTS : in(file);
     }
 
-    void save() {
+    public void save() {
         if (file == null) {
             return;
         }

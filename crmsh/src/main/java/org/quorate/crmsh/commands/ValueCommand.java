@@ -10,31 +10,31 @@ import org.quorate.model.Secrets;
 import org.quorate.model.Suggestion;
 
 /** The common part of the commands of the form {@code OBJECT show|set|delete [NAME [VALUE]]}. */
-record ValueCommand(Session session, Arguments arguments) {
+public record ValueCommand(Session session, Arguments arguments) {
 
     /** The values of several sets; the first set wins. */
-    static SortedMap<String, String> merged(List<NvSet> sets) {
+    public static SortedMap<String, String> merged(List<NvSet> sets) {
         var values = new TreeMap<String, String>();
         sets.reversed().forEach(set -> values.putAll(set.values()));
         return values;
     }
 
     /** {@code show}, {@code set} or {@code delete}. */
-    String verb() {
+    public String verb() {
         return arguments.choice(1, "show", "set", "delete");
     }
 
-    String name() {
+    public String name() {
         return arguments.maybe(2)
                 .orElseThrow(() -> Refusal.usage(arguments.command() + ": the name is missing"));
     }
 
-    NewValue newValue() {
+    public NewValue newValue() {
         return NewValue.of(arguments, 2);
     }
 
     /** The new value of a capacity. */
-    NewValue newNumber() {
+    public NewValue newNumber() {
         var wanted = newValue();
         if (!wanted.value().matches("\\d{1,9}")) {
             throw Refusal.usage("utilization: '" + wanted.value() + "' is not a whole number");
@@ -43,7 +43,7 @@ record ValueCommand(Session session, Arguments arguments) {
     }
 
     /** The value of the named attribute. Refuses if it is not set. */
-    String valueIn(Map<String, String> values) {
+    public String valueIn(Map<String, String> values) {
         var value = values.get(name());
         if (value == null) {
             throw Refusal.because("'" + name() + "' is not set on " + arguments.text(0)
@@ -53,7 +53,7 @@ record ValueCommand(Session session, Arguments arguments) {
     }
 
     /** Prints the named value, or all of them. On a terminal the full list hides secrets. */
-    void show(Map<String, String> values) {
+    public void show(Map<String, String> values) {
         boolean isOne = arguments.size() > 2;
         var shown = new TreeMap<>(isOne ? Map.of(name(), valueIn(values)) : values);
         if (!isOne && session.screen().traits().isTerminal()) {

@@ -23,7 +23,7 @@ import org.quorate.model.Problem;
  * Staged edits, and the version of the configuration they were made against. A commit merges with what others
  * committed meanwhile, and is refused if they changed the same object.
  */
-final class Workspace {
+public final class Workspace {
 
     private static final int CONFLICT = 409;
     private static final int TRIES = 5;
@@ -44,35 +44,35 @@ final class Workspace {
     }
 
     /** A configuration and its version. */
-    record Versioned(long version, Configuration configuration) {}
+    public record Versioned(long version, Configuration configuration) {}
 
-    static Versioned read(Session session) {
+    public static Versioned read(Session session) {
         var cib = session.get("/v1/cib");
         return new Versioned(cib.whole("version"),
                 ConfigurationJson.ofReply(cib));
     }
 
-    static Workspace open(Session session) {
+    public static Workspace open(Session session) {
         return new Workspace(session, read(session));
     }
 
-    Configuration now() {
+    public Configuration now() {
         return now;
     }
 
-    Configuration base() {
+    public Configuration base() {
         return base.configuration();
     }
 
-    boolean isChanged() {
+    public boolean isChanged() {
         return !edits.isEmpty();
     }
 
-    List<ConfigurationEdit> edits() {
+    public List<ConfigurationEdit> edits() {
         return List.copyOf(edits);
     }
 
-    static Configuration edited(EditResult result) {
+    public static Configuration edited(EditResult result) {
         return switch (result) {
             case EditResult.Edited(var changed) -> changed;
             case EditResult.Impossible(var problems) -> throw Refusal.of(problems);
@@ -80,12 +80,12 @@ final class Workspace {
     }
 
     /** The configuration as it would be after more edits. */
-    Configuration after(List<ConfigurationEdit> more) {
+    public Configuration after(List<ConfigurationEdit> more) {
         return edited(ConfigurationEdits.apply(now, more));
     }
 
     /** Like {@link Difference}, but also covers added and removed nodes in a {@code CIB_file}. */
-    List<ConfigurationEdit> difference(Configuration from, Configuration to) {
+    public List<ConfigurationEdit> difference(Configuration from, Configuration to) {
         return session.place().cib().isPresent() && !nodeNames(from).equals(nodeNames(to))
                 ? List.of(new ConfigurationEdit.Replace(to))
                 : Difference.between(from, to);
@@ -96,14 +96,14 @@ final class Workspace {
     }
 
     /** Adds edits, all or none. */
-    void stage(List<ConfigurationEdit> more) {
+    public void stage(List<ConfigurationEdit> more) {
         now = after(more);
         edits.addAll(more);
         typed.add(session.message());
     }
 
     /** The default commit message. */
-    String message() {
+    public String message() {
         var all = String.join("; ", typed);
         if (typed.size() == 1 || all.length() <= MESSAGE_CHARACTERS) {
             return all;
@@ -116,7 +116,7 @@ final class Workspace {
      *
      * @param isForced whether the operator accepts the risks that the cluster names
      */
-    void commit(boolean isForced, String message) {
+    public void commit(boolean isForced, String message) {
         for (int i = 0; i < TRIES; i++) {
             if (!isChanged()) {
                 // Somebody else committed the same change.
@@ -136,7 +136,7 @@ final class Workspace {
     }
 
     /** Merges other users' commits; returns false if there are none. Refuses on a conflict. */
-    boolean mergeLatest() {
+    public boolean mergeLatest() {
         var latest = read(session);
         if (latest.version() == base.version()) {
             return false;
@@ -155,7 +155,7 @@ final class Workspace {
     /**
      * Merges other users' commits, letting the staged version win. Returns the conflicting objects' names.
      */
-    List<String> overrideLatest() {
+    public List<String> overrideLatest() {
         var latest = read(session);
         var merged = Merge.of(base(), now, latest.configuration());
         rebase(latest, merged.configuration());
@@ -173,7 +173,7 @@ final class Workspace {
     }
 
     /** The result of replacing a whole configuration. Nodes that the new one does not name stay. */
-    static Configuration replacing(Configuration before, Configuration wanted) {
+    public static Configuration replacing(Configuration before, Configuration wanted) {
         var nodes = new ArrayList<NodeEntry>(wanted.nodes());
         before.nodes().stream().filter(node -> wanted.node(node.name()).isEmpty()).forEach(nodes::add);
         return wanted.withNodes(nodes).withExtras(before.extras().withElements(wanted.extras().elements()));

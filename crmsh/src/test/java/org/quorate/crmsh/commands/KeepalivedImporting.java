@@ -15,9 +15,9 @@ import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.language.Lexer;
 
 /** Imports the files of n1 and n2 with the shell, and simulates what it prints. */
-abstract class KeepalivedImporting {
+public abstract class KeepalivedImporting {
 
-    static final String CHECK = """
+    public static final String CHECK = """
             vrrp_script chk_web {
                 script "killall -0 nginx"   # cheaper than pidof
                 interval 2
@@ -25,12 +25,12 @@ abstract class KeepalivedImporting {
             }
             """;
 
-    final Transcript screen = new Transcript();
+    public final Transcript screen = new Transcript();
 
     @TempDir
-    Path folder;
+    public Path folder;
 
-    ExitStatus crm(String... words) {
+    public ExitStatus crm(String... words) {
         screen.out.clear();
         screen.err.clear();
         return new Shell(new Session(screen, ShellOptions.NONE,
@@ -38,11 +38,11 @@ abstract class KeepalivedImporting {
                 .run(Lexer.words(List.of(words)));
     }
 
-    String file(String name, String text) throws IOException {
+    public String file(String name, String text) throws IOException {
         return Files.writeString(folder.resolve(name), text).toString();
     }
 
-    static String instance(String state, int priority, String more) {
+    public static String instance(String state, int priority, String more) {
         return """
                 ! Configuration File for keepalived
                 vrrp_instance VI_1 {
@@ -58,7 +58,7 @@ abstract class KeepalivedImporting {
                 """.formatted(state, priority, more);
     }
 
-    void runImport(String first, String second) throws IOException {
+    public void runImport(String first, String second) throws IOException {
         assertThat(
                 crm("import", "keepalived", "n1=" + file("n1.conf", first), "n2=" + file("n2.conf", second)))
                 .as("%s", screen.err).isEqualTo(ExitStatus.DONE);

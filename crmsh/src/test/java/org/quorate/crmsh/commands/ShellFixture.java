@@ -35,7 +35,7 @@ import org.quorate.model.EditResult;
  * A shell on node n1 of a fake cluster. The daemon applies edits to one configuration. Fake commands stand in
  * for ssh and for every program that would change a machine; they log their arguments.
  */
-final class ShellFixture implements AutoCloseable {
+public final class ShellFixture implements AutoCloseable {
 
     private static final String CONFIGURATION = """
             node n1 attributes site=a utilization cpu=4
@@ -60,17 +60,17 @@ final class ShellFixture implements AutoCloseable {
             </parameter></parameters><actions/></resource-agent>'
             """;
 
-    final Transcript screen = new Transcript();
-    final FakeDaemon daemon;
-    final Path folder;
-    final Path settings;
-    final Map<String, String> environment = new HashMap<>();
-    final Set<ShellOptions.Flag> flags = EnumSet.noneOf(ShellOptions.Flag.class);
+    public final Transcript screen = new Transcript();
+    public final FakeDaemon daemon;
+    public final Path folder;
+    public final Path settings;
+    public final Map<String, String> environment = new HashMap<>();
+    public final Set<ShellOptions.Flag> flags = EnumSet.noneOf(ShellOptions.Flag.class);
     /** Reply bodies by path, which override the default replies. */
-    final Map<String, String> answers = new HashMap<>();
+    public final Map<String, String> answers = new HashMap<>();
     /** The paths whose calls break without a reply. */
-    final Set<String> unanswered = new HashSet<>();
-    volatile String status = """
+    public final Set<String> unanswered = new HashSet<>();
+    public volatile String status = """
             {"v":1,"revision":1,"at":"2026-01-01T00:10:00Z","cluster":"demo","node":"n1","dc":"n1",
              "settled":true,
              "quorum":{"quorate":true,"voters":[{"node":"n1","self":true},{"node":"n2"},{"node":"arb"}]},
@@ -85,7 +85,7 @@ final class ShellFixture implements AutoCloseable {
     private volatile Configuration configuration = CrmLanguage.parse(CONFIGURATION, AgentKnowledge.NONE)
             .configuration();
 
-    ShellFixture(Path folder) throws IOException {
+    public ShellFixture(Path folder) throws IOException {
         this.folder = folder;
         this.daemon = FakeDaemon.start(this::reply);
         this.settings = folder.resolve("etc/quorated.conf");
@@ -104,7 +104,7 @@ final class ShellFixture implements AutoCloseable {
     }
 
     /** A program that logs its node and arguments, then runs a script. */
-    void fake(String program, String then) throws IOException {
+    public void fake(String program, String then) throws IOException {
         script("bin/" + program, "echo \"$NODE: " + program + " $*\" >>\"$TEST/calls\"\n" + then);
     }
 
@@ -153,12 +153,12 @@ final class ShellFixture implements AutoCloseable {
         return "{\"version\":8}";
     }
 
-    static JsonAt json(String text) {
+    public static JsonAt json(String text) {
         return JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** From now on the shell works on a CIB file with this configuration. */
-    Path useFile(String text) throws IOException {
+    public Path useFile(String text) throws IOException {
         var parsed = CrmLanguage.parse(text, AgentKnowledge.NONE).configuration();
         var cib = Element.of("cib", "epoch", "1", "validate-with", "pacemaker-3.9")
                 .withChildren(List.of(ConfigurationCib.element(parsed), Element.of("status")));
@@ -168,7 +168,7 @@ final class ShellFixture implements AutoCloseable {
     }
 
     /** Runs one shell to its end. */
-    ExitStatus run(Function<Shell, ExitStatus> work) {
+    public ExitStatus run(Function<Shell, ExitStatus> work) {
         screen.out.clear();
         screen.err.clear();
         var options = new ShellOptions(flags, ShellOptions.LIMIT, "", null, null,
@@ -184,25 +184,25 @@ final class ShellFixture implements AutoCloseable {
     }
 
     /** The output of lines that must succeed. */
-    String ok(String lines) {
+    public String ok(String lines) {
         assertThat(run(shell -> shell.runAll(lines))).as("%s: %s", lines, screen.err)
                 .isEqualTo(ExitStatus.DONE);
         return String.join("\n", screen.out);
     }
 
     /** The errors of lines that must fail. */
-    String refused(String lines) {
+    public String refused(String lines) {
         assertThat(run(shell -> shell.runAll(lines))).as(lines).isNotEqualTo(ExitStatus.DONE);
         return String.join("\n", screen.err);
     }
 
     /** The printed configuration, one object to a line. */
-    String shown() {
+    public String shown() {
         return ok("configure show").replaceAll(" \\\\\n\\s*", " ");
     }
 
     /** The calls that the fake programs logged, without the settings option. */
-    List<String> calls() throws IOException {
+    public List<String> calls() throws IOException {
         return Files.readString(folder.resolve("calls")).replace(" --settings " + settings, "")
                 .replace(folder.toString(), "").lines().toList();
     }

@@ -21,7 +21,7 @@ import org.quorate.language.CrmLanguage;
 import org.quorate.executor.ExecutorSettings.Folders;
 
 /** Shells on one CIB file. Its agents, shadow CIBs and preferences all live in one temporary folder. */
-final class ShellOnFile implements AutoCloseable {
+public final class ShellOnFile implements AutoCloseable {
 
     private static final String DUMMY = """
             #!/bin/sh
@@ -39,13 +39,13 @@ final class ShellOnFile implements AutoCloseable {
             esac
             """;
 
-    final Transcript screen = new Transcript();
-    final Map<String, String> environment = new HashMap<>();
-    final Path file;
+    public final Transcript screen = new Transcript();
+    public final Map<String, String> environment = new HashMap<>();
+    public final Path file;
     private final Path folder;
     private final List<Session> sessions = new ArrayList<>();
 
-    ShellOnFile(Path folder, String configuration) throws IOException {
+    public ShellOnFile(Path folder, String configuration) throws IOException {
         this.folder = Files.createDirectories(folder);
         var parsed = CrmLanguage.parse(configuration, AgentKnowledge.NONE);
         assertThat(parsed.problems()).isEmpty();
@@ -56,12 +56,12 @@ final class ShellOnFile implements AutoCloseable {
         environment.put("CIB_file", file.toString());
     }
 
-    static LocalAgents agents(Path folder) {
+    public static LocalAgents agents(Path folder) {
         var none = folder.resolve("none");
         return LocalAgents.in(new Folders(folder.resolve("ocf"), none, none, none, none, none, none));
     }
 
-    void installDummies() throws IOException {
+    public void installDummies() throws IOException {
         for (var provider : List.of("heartbeat", "pacemaker")) {
             var agent = Files.createDirectories(folder.resolve("ocf/resource.d/" + provider))
                     .resolve("Dummy");
@@ -70,7 +70,7 @@ final class ShellOnFile implements AutoCloseable {
         }
     }
 
-    Shell open(ShellOptions.Flag... flags) {
+    public Shell open(ShellOptions.Flag... flags) {
         var none = Optional.of(folder.resolve("none"));
         var options = new ShellOptions(Set.of(flags), ShellOptions.LIMIT, "", null, null);
         sessions.add(new Session(screen, options.withPreferences(UserPreferences.of(environment)),
@@ -79,7 +79,7 @@ final class ShellOnFile implements AutoCloseable {
     }
 
     /** Runs a script in a new shell. */
-    ExitStatus run(String script, ShellOptions.Flag... flags) {
+    public ExitStatus run(String script, ShellOptions.Flag... flags) {
         screen.out.clear();
         screen.err.clear();
         var shell = open(flags);
@@ -87,12 +87,12 @@ final class ShellOnFile implements AutoCloseable {
     }
 
     /** Runs a script that must succeed, and returns its output with each object on one line. */
-    String output(String script) {
+    public String output(String script) {
         assertThat(run(script)).as("%s", screen.err).isEqualTo(ExitStatus.DONE);
         return String.join("\n", screen.out).replace(" \\\n\t", " ");
     }
 
-    String errors() {
+    public String errors() {
         return String.join("\n", screen.err);
     }
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A screen that records all output and gives prepared answers to questions. */
-final class Transcript implements Screen {
+public final class Transcript implements Screen {
 
-    final List<String> out = new ArrayList<>();
-    final List<String> err = new ArrayList<>();
+    public final List<String> out = new ArrayList<>();
+    public final List<String> err = new ArrayList<>();
     private final ArrayDeque<String> answers = new ArrayDeque<>();
     private boolean hasKeyboard;
 
-    Transcript answering(String... prepared) {
+    public Transcript answering(String... prepared) {
         answers.addAll(List.of(prepared));
         hasKeyboard = true;
         return this;
