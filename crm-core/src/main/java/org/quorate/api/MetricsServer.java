@@ -7,6 +7,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.http.HttpRequest;
+import org.quorate.api.http.Reply;
+import org.quorate.api.http.Response;
+import org.quorate.api.http.TcpPort;
+import org.quorate.api.routes.LocalClusters;
+import org.quorate.api.routes.Outlooks;
+import org.quorate.api.status.StatusMaking;
 import org.quorate.membership.HostPort;
 import org.quorate.metrics.Metrics;
 

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.quorate.api.http.HttpRequest;
+import org.quorate.api.http.Reply;
+import org.quorate.api.http.Response;
 
 /** The files of the page. They are in the jar, and hold nothing of the cluster. */
 final class PageFiles {

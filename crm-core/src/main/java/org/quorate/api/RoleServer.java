@@ -2,6 +2,11 @@ package org.quorate.api;
 
 import java.io.IOException;
 import java.util.List;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.http.HttpRequest;
+import org.quorate.api.http.Reply;
+import org.quorate.api.http.Response;
+import org.quorate.api.http.TcpPort;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Printable;

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.quorate.agent.AttributePublisher;
-import org.quorate.api.AttributeChange;
+import org.quorate.api.routes.AttributeChange;
 import org.quorate.codec.CommandCodec;
 import org.quorate.codec.OutcomeCodec;
 import org.quorate.membership.NodeName;

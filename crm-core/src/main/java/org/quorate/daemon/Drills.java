@@ -1,17 +1,17 @@
 package org.quorate.daemon;
 
-import java.util.function.BooleanSupplier;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
-import org.quorate.api.ClusterControl;
-import org.quorate.api.StatusMaking;
-import org.quorate.api.Watch;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.routes.Watch;
+import org.quorate.api.status.StatusMaking;
 import org.quorate.executor.ResourceProcesses;
 import org.quorate.history.AppliedEntry;
 import org.quorate.membership.NodeName;

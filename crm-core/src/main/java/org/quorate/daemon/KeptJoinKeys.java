@@ -3,7 +3,7 @@ package org.quorate.daemon;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.Optional;
-import org.quorate.api.ClusterKeys;
+import org.quorate.api.control.ClusterKeys;
 import org.quorate.daemon.enrolment.JoinKeys;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.HeldKeys;

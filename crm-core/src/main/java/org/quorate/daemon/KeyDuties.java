@@ -8,7 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.quorate.api.ClusterKeys;
+import org.quorate.api.control.ClusterKeys;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.Keyring;
 import org.quorate.membership.keys.Rotation;

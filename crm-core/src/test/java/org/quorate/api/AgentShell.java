@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.quorate.api.http.ApiSettings;
 
 /** Runs commands as an agent does, by name through PATH, against an in-process daemon. */
 final class AgentShell implements AutoCloseable {

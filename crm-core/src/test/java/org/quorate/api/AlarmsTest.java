@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.status.StatusMaking;
 import org.quorate.status.Alarms;
 
 class AlarmsTest {

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.api.callers.Callers;
+import org.quorate.api.http.ApiSettings;
+import org.quorate.api.http.ServerConnection;
 
 class ApiServerTest {
 

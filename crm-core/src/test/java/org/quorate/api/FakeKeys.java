@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.quorate.api.control.ClusterKeys;
 import org.quorate.daemon.ports.ApiCertificates;
 import org.quorate.executor.PlainVault;
 import org.quorate.membership.NodeName;

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
 import org.quorate.display.Paint;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.http.Reply;
+import org.quorate.api.http.RoutesFixture;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Role;
 import org.quorate.pair.ForcedQuorum;

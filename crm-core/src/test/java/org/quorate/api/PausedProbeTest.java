@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.http.RoutesFixture;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.ActionId;

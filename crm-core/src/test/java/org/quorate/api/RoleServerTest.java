@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.http.TcpPort;
 import org.quorate.membership.HostPort;
 import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;

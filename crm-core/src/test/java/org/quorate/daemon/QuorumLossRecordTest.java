@@ -5,7 +5,7 @@ import static org.quorate.state.Story.NOON;
 import static org.quorate.state.Story.n;
 
 import org.junit.jupiter.api.Test;
-import org.quorate.api.NoQuorumView;
+import org.quorate.api.control.NoQuorumView;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.quorate.api.DecisionViews;
+import org.quorate.api.control.DecisionViews;
 import org.quorate.state.Action;
 
 /**

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.DecisionViews;
+import org.quorate.api.control.DecisionViews;
 import org.quorate.model.AgentName;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Preference;

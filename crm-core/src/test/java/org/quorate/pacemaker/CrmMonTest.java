@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.api.AgentXml;
+import org.quorate.api.control.AgentXml;
 
 /** Holds {@code crm_mon} to the installed one of Debian's pacemaker-cli-utils, on the same CIB. */
 class CrmMonTest {

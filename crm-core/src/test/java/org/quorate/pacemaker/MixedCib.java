@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.api.AgentXml;
+import org.quorate.api.control.AgentXml;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.channels.Channels;
+import org.quorate.api.http.HttpRequest;
+import org.quorate.api.http.Reply;
+import org.quorate.api.http.Response;
+import org.quorate.api.http.ServerConnection;
 
 /** Whatever a caller of the API sends, it gets HTTP or nothing. */
 public final class HttpFuzzer {

@@ -5,7 +5,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.Optional;
-import org.quorate.api.Tokens;
+import org.quorate.api.callers.Tokens;
 
 /**
  * What a new machine needs to join.

@@ -10,7 +10,7 @@ import java.security.PublicKey;
 import java.time.Instant;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import org.quorate.api.PinnedAuthority;
+import org.quorate.api.callers.PinnedAuthority;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.setup.CertificateAuthority;

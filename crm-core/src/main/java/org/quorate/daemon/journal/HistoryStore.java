@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.quorate.api.ClusterHistory;
+import org.quorate.api.control.ClusterHistory;
 import org.quorate.history.AppliedEntry;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.Failovers;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.ApiServer;
-import org.quorate.api.ClusterControl;
 import org.quorate.api.MetricsServer;
 import org.quorate.api.RoleServer;
-import org.quorate.api.TcpPort;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.http.TcpPort;
 import org.quorate.membership.HostPort;
 
 /** The TCP ports that the settings ask for. */

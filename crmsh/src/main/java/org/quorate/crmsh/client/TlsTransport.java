@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import javax.net.ssl.SSLSocket;
-import org.quorate.api.PinnedAuthority;
+import org.quorate.api.callers.PinnedAuthority;
 
 /**
  * A connection to a daemon's TLS port. The token is sent only to a server that has a certificate of its CA.

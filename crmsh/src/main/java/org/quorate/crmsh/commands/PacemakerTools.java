@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.api.AgentXml;
+import org.quorate.api.control.AgentXml;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;

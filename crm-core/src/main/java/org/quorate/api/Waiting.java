@@ -1,4 +1,0 @@
-package org.quorate.api;
-
-/** Support for calls that commit a command and may wait for its effect. */
-record Waiting(CommandSubmitter submitting, Watch watch) {}

@@ -1,0 +1,36 @@
+package org.quorate.api.callers;
+
+import java.util.List;
+import org.quorate.api.http.Reply;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.codec.Redaction;
+import org.quorate.codec.StatusJson;
+import org.quorate.state.ClusterState;
+import org.quorate.state.VersionedConfiguration;
+import org.quorate.status.ClusterStatus;
+
+/** Hides passwords from callers below {@code admin}. Thread-safe. */
+public final class Masking {
+
+    private Masking() {}
+
+    public static Reply of(Reply reply) {
+        return new Reply(reply.status(), (Json.Obj) new Redaction(_ -> false).of(reply.body()));
+    }
+
+    /** For a page, in which a secret could be cut off or wrapped, and then not be recognized. */
+    public static ClusterStatus of(ClusterStatus status) {
+        return StatusJson.status(JsonAt.root(new Redaction(_ -> false).of(StatusJson.json(status))));
+    }
+
+    /** For Pacemaker's commands, which could otherwise search the values. */
+    public static ClusterState of(ClusterState state) {
+        var cib = state.cib();
+        var masked = ConfigurationJson.configuration(
+                JsonAt.root(new Redaction(_ -> false).of(ConfigurationJson.json(cib.current()))));
+        return state.withCib(
+                new VersionedConfiguration(cib.version(), masked, cib.history(), List.of(), cib.access()));
+    }
+}

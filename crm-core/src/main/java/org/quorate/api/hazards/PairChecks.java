@@ -1,0 +1,167 @@
+package org.quorate.api.hazards;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.quorate.agent.check.CheckSettings;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.status.PairNotes;
+import org.quorate.decision.fencing.Shots;
+import org.quorate.membership.HostPort;
+import org.quorate.model.Configuration;
+import org.quorate.model.MetaAttributes;
+import org.quorate.model.MetaAttributes.Exclusivity;
+import org.quorate.model.NvSet;
+import org.quorate.model.OptionCatalog;
+import org.quorate.model.Problem;
+import org.quorate.model.Resource;
+import org.quorate.model.Resource.Primitive;
+import org.quorate.model.ResourceId;
+import org.quorate.rules.Observers;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Graces;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Pairs;
+import org.quorate.state.Stopgaps;
+import org.quorate.state.Voters;
+
+/**
+ * What a commit says of a configuration on two machines.
+ *
+ * @param voters those of the log, or of the settings
+ */
+public record PairChecks(ClusterState state, Voters voters) {
+
+    /** At most this many resources are named in a line. */
+    private static final int MOST_NAMED = 4;
+
+    public static PairChecks of(ClusterControl control) {
+        var state = control.state();
+        return new PairChecks(state, state.voters().or(control.votersAtSetUp(), Instant.EPOCH));
+    }
+
+    /** What goes on when one node of two dies, if the change has altered that. */
+    public List<String> notes(Configuration before, Configuration after) {
+        return abilities(after).filter(line -> !abilities(before).equals(Optional.of(line))).stream()
+                .toList();
+    }
+
+    private Optional<String> abilities(Configuration configuration) {
+        if (!Pairs.areTwoDataNodes(voters)) {
+            return Optional.empty();
+        }
+        var shared = named(configuration, id -> Stopgaps.isAtLeastOne(configuration, id));
+        var exclusive = exclusive(configuration);
+        var parts = new ArrayList<String>();
+        if (!shared.isEmpty()) {
+            parts.add("serves " + shared + " at once, also if only the link is cut");
+        }
+        if (!exclusive.isEmpty()) {
+            parts.add(obstacle(configuration).isEmpty()
+                    ? "fences it and takes over " + exclusive
+                    : "cannot take over " + exclusive + " by itself");
+        }
+        return Optional.of("two machines: if one falls silent, the other " + String.join(", and ", parts))
+                .filter(_ -> !parts.isEmpty());
+    }
+
+    /** The at-most-one resources that would not fail over, and the observers that cannot tell anything. */
+    public List<Problem> warnings(Configuration configuration) {
+        var warnings = new ArrayList<Problem>();
+        var exclusive = Pairs.areTwoDataNodes(voters) ? exclusive(configuration) : "";
+        if (!exclusive.isEmpty()) {
+            obstacle(configuration).ifPresent(why -> warnings.add(new Problem("two machines", exclusive
+                    + " will not fail over: " + why
+                    + (hasWatchdog() ? ", and a watchdog is no guard in a pair" : "")
+                    + "; configure a fence device that turns a node off, add an arbiter (crm help cluster "
+                    + "add), or set exclusivity=at-least-one on what keeps no data")));
+        }
+        Observers.of(configuration).stream().filter(this::watchesVoter)
+                .forEach(observer -> warnings.add(new Problem("primitive " + observer.id(),
+                        "observes a node of "
+                                + "this cluster, so the survivor would give up when that node dies; name a "
+                                + "third party, such as the gateway")));
+        return warnings;
+    }
+
+    /** An observer is a check that runs on every node, and whose attribute is 1 while it passes. */
+    public static List<Problem> problems(Configuration configuration) {
+        return Observers.of(configuration).stream()
+                .filter(one -> !one.agent().equals(CheckSettings.AGENT)
+                        || configuration.cloneOf(one.id()).isEmpty()
+                        || !NvSet.unconditional(one.params(), "weight").orElse("0").equals("0"))
+                .map(one -> new Problem("primitive " + one.id(), "an observer must be a cloned "
+                        + CheckSettings.AGENT + " without a weight, as in: primitive gateway "
+                        + CheckSettings.AGENT
+                        + " params kind=ping target=192.0.2.1 meta observer=true op monitor interval=500ms; "
+                        + "clone gateways gateway"))
+                .toList();
+    }
+
+    /** The resources that stop being at-least-one. A node that lacks the change would still start them. */
+    public List<ResourceId> narrowed(Configuration before, Configuration after) {
+        return !state.hasGraces() || Stopgaps.dataNodes(state).size() != 2
+                ? List.of()
+                : after.primitives().stream().map(Resource::id)
+                        .filter(id -> Stopgaps.isAtLeastOne(before, id)
+                                && MetaAttributes.exclusivity(after, id) == Exclusivity.AT_MOST_ONE)
+                        .toList();
+    }
+
+    /** Refuses to narrow a resource while a data node is away. */
+    public List<Problem> absentees(Configuration before, Configuration after) {
+        var away = Stopgaps.dataNodes(state).stream()
+                .filter(node -> Optional.ofNullable(state.nodes().get(node))
+                        .filter(status -> status.presence() == NodeStatus.Presence.MEMBER).isEmpty())
+                .toList();
+        return away.isEmpty()
+                ? List.of()
+                : narrowed(before, after).stream().map(id -> new Problem("primitive " + id,
+                        "cannot become at-most-one while " + PairNotes.names(away)
+                                + " is away, which would still start it "
+                                + "without a majority; start that node, or remove it (crm cluster remove)"))
+                        .toList();
+    }
+
+    private Optional<String> obstacle(Configuration configuration) {
+        boolean isAllowed = voters.hasPairRules() || Graces.isNew(state)
+                || (state.hasGraces() && !OptionCatalog.property(configuration, Pairs.OPTION).isEmpty());
+        return isAllowed
+                ? voters.all().stream()
+                        .flatMap(voter -> Shots.obstacle(configuration, voter.name(), Instant.EPOCH).stream())
+                        .findFirst()
+                : Optional.of("this upgraded cluster needs graces and " + Pairs.OPTION + "=true for that");
+    }
+
+    private boolean hasWatchdog() {
+        return state.nodes().values().stream().anyMatch(node -> node.traits().resetTakes().isPositive());
+    }
+
+    private boolean watchesVoter(Primitive observer) {
+        var hosts = Arrays
+                .asList(NvSet.unconditional(observer.params(), "target").orElse("").split("[\\s/\\[\\]]+"));
+        return voters.all().stream()
+                .flatMap(voter -> Stream.concat(Stream.of(voter.name().value()),
+                        Stream.concat(Stream.of(voter.log()), voter.heartbeats().stream())
+                                .map(place -> HostPort.parse(place).host())))
+                .anyMatch(own -> hosts.stream()
+                        .anyMatch(host -> host.equals(own) || host.startsWith(own + ":")));
+    }
+
+    private static String exclusive(Configuration configuration) {
+        return named(configuration,
+                id -> MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_MOST_ONE);
+    }
+
+    private static String named(Configuration configuration, Predicate<ResourceId> which) {
+        var tops = configuration.primitives().stream().map(Resource::id).filter(which)
+                .map(configuration::topOf)
+                .distinct().toList();
+        return PairNotes.names(tops.subList(0, Math.min(MOST_NAMED, tops.size())))
+                + (tops.size() > MOST_NAMED ? " and " + (tops.size() - MOST_NAMED) + " more" : "");
+    }
+}

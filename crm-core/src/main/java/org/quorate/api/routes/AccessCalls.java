@@ -1,0 +1,122 @@
+package org.quorate.api.routes;
+
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.quorate.access.Acls;
+import org.quorate.api.callers.Audit;
+import org.quorate.api.callers.Call;
+import org.quorate.api.callers.Tokens;
+import org.quorate.api.control.AgentXml;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.http.CallRefusal;
+import org.quorate.api.http.Reply;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.model.Configuration;
+import org.quorate.model.EnumWords;
+import org.quorate.model.Problem;
+import org.quorate.state.Access;
+import org.quorate.state.Access.Right;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.FeatureLevel;
+
+/** The calls about tokens and ACLs. */
+record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
+
+    private static final Pattern NAME = Pattern.compile("[A-Za-z_][\\w.-]{0,63}");
+
+    /** What a commit and {@code health} say of the ACLs. */
+    static List<Problem> warnings(Configuration configuration) {
+        var acls = new Acls(configuration, AgentXml::selected);
+        return acls.isEmpty() || Acls.areWanted(configuration)
+                ? acls.warnings()
+                : Stream.concat(
+                        Stream.of(new Problem("acls",
+                                "have no effect until: crm configure property enable-acl=true")),
+                        acls.warnings().stream()).toList();
+    }
+
+    Reply list(Call call) {
+        call.onlyQuery();
+        var state = control.state();
+        var access = state.cib().access();
+        return Reply.ok(Reply.fields()
+                .put("acl",
+                        Acls.areEnforced(state)
+                                ? "enforced"
+                                : Acls.areWanted(state.configuration()) ? "unconfirmed" : "off")
+                .put("tokens",
+                        Json.list(access.tokens().entrySet(), each -> Json.object().put("name", each.getKey())
+                                .put("right", EnumWords.word(each.getValue().right()))
+                                .put("by", each.getValue().madeBy())
+                                .put("at", each.getValue().at().toString()).done()))
+                .putUnlessEmpty("certificate",
+                        access.authority().map(Access.Authority::certificate).orElse("")));
+    }
+
+    Reply grant(Call call) throws InterruptedException {
+        var body = call.body("v", "key", "client", "name", "right");
+        var name = body.text("name");
+        var right = EnumWords.parse(Right.class, body.text("right")).filter(asked -> asked != Right.NONE);
+        var problems = new ArrayList<Problem>();
+        if (!NAME.matcher(name).matches()) {
+            problems.add(
+                    new Problem("name", "has a letter, then up to 63 letters, digits, '.', '_' and '-'"));
+        }
+        if (right.isEmpty()) {
+            problems.add(new Problem("right", "is read, operate or admin"));
+        }
+        if (!problems.isEmpty()) {
+            throw new CallRefusal(Reply.INVALID, problems);
+        }
+        var authority = control.state().cib().access().authority().orElseGet(control.keys()::newAuthority);
+        var token = Tokens.make(authority);
+        var effect = change(call, body, new Access.Grant(name,
+                new Access.Token(right.orElseThrow(), Tokens.digest(token),
+                        Audit.author(control, call.caller()), clock.instant()),
+                authority));
+        if (effect instanceof CommandSubmitter.Effect.Before) {
+            throw new CallRefusal(Reply.CONFLICT, "token " + name,
+                    "was made, and cannot be shown again; revoke it, and make another");
+        }
+        return Reply.ok(CommandSubmitter.fields(effect).put("token", token));
+    }
+
+    Reply revoke(Call call) throws InterruptedException {
+        var body = call.body("v", "key", "client", "name");
+        return Reply.ok(CommandSubmitter.fields(change(call, body, new Access.Revoke(body.text("name")))));
+    }
+
+    Reply enforce(Call call) throws InterruptedException {
+        var effect = change(call, call.body("v", "key", "client"), new Access.ConfirmAcl());
+        return Reply.ok(CommandSubmitter.fields(effect).put("warnings",
+                ConfigurationJson.problems(warnings(control.state().configuration()))));
+    }
+
+    private CommandSubmitter.Effect change(Call call, JsonAt body, Access.Change change)
+            throws InterruptedException {
+        requireUpgraded(control.state());
+        return submitting.submit(call.caller(),
+                new Command.ChangeAccess(Call.key(body), change, clock.instant()));
+    }
+
+    /** An older daemon could not even read the entry. */
+    static void requireUpgraded(ClusterState state) {
+        requireUpgraded(state, FeatureLevel.ACCESS);
+    }
+
+    static void requireUpgraded(ClusterState state, int level) {
+        var old = FeatureLevel.below(state, level);
+        if (!old.isEmpty()) {
+            throw new CallRefusal(Reply.CONFLICT,
+                    old.stream().map(
+                            node -> new Problem("node " + node, "runs an earlier version; upgrade it first"))
+                            .toList());
+        }
+    }
+}

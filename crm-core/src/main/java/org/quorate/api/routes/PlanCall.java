@@ -1,0 +1,81 @@
+package org.quorate.api.routes;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.quorate.api.callers.Call;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.control.ClusterSnapshot;
+import org.quorate.api.http.Reply;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.decision.rehearsal.Forecast;
+import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.ConfigurationEdits;
+import org.quorate.model.Durations;
+import org.quorate.model.EditResult;
+import org.quorate.state.Command;
+import org.quorate.state.ConfigurationChange.Origin;
+
+/**
+ * Predicts the effect of edits, an undo, a move or a cleanup on the running resources, without changing
+ * anything.
+ */
+record PlanCall(ClusterControl control, InstantSource clock) {
+
+    /** With more resources, simulating the transitions would delay a commit too long. */
+    private static final int MOST_RESOURCES = 500;
+
+    Reply answer(Call call) {
+        var body = call.body("v", "edits", "undo", "move", "to", "cleanup");
+        var state = control.state();
+        var edits = body.has("undo")
+                ? UndoCall.edits(control, state.cib(), body.amount("undo"))
+                : body.has("move") || body.has("cleanup")
+                        ? List.<ConfigurationEdit>of()
+                        : ConfigurationJson.edits(body.field("edits"));
+        int after = ConfigurationEdits.apply(state.configuration(),
+                edits) instanceof EditResult.Edited(var edited)
+                        ? edited.instances().size()
+                        : 0;
+        if (Math.max(after, state.resources().size()) > MOST_RESOURCES) {
+            return Reply.ok(
+                    Reply.fields().put("unforeseen", "there are more than " + MOST_RESOURCES + " resources"));
+        }
+        var command = request(body)
+                .orElseGet(() -> new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(),
+                        new Origin(call.caller().user(), control.view().node().value(), ""), "",
+                        state.cib().version(), edits));
+        var effects = Forecast.of(control.dated(state), command, control.history()::lastDuration);
+        return Reply.ok(Reply.fields().put("effects", Json.list(effects, PlanCall::json)));
+    }
+
+    private Optional<Command> request(JsonAt body) {
+        var key = UUID.randomUUID().toString();
+        if (body.has("move")) {
+            var snapshot = ClusterSnapshot.of(control);
+            var id = snapshot.top(snapshot.known(body.text("move")));
+            RequestPreconditions.toMove(snapshot, id);
+            var move = new Command.MoveResource(key, id, snapshot.knownNode(body.text("to")),
+                    clock.instant().plus(Call.LONGEST_WAIT), clock.instant());
+            ResourceCalls.refuseObstacles(control, move);
+            return Optional.of(move);
+        }
+        return body.maybe("cleanup").map(name -> new Command.Forget(key, Command.What.CLEANUP,
+                List.of(ClusterSnapshot.of(control).known(name.text())), List.of(), clock.instant()));
+    }
+
+    private static Json json(Forecast.Effect effect) {
+        var fields = Json.object().put("resource", effect.resource().value())
+                .put("noticed", effect.isNoticed())
+                .put("steps", Json.list(effect.steps(),
+                        step -> Json.object().put("does", step.task().word()).put("node", step.node().value())
+                                .done()));
+        effect.interruption().ifPresent(
+                time -> fields.put("interruption", Durations.text(Duration.ofMillis(time.toMillis()))));
+        return fields.done();
+    }
+}

@@ -1,0 +1,225 @@
+package org.quorate.api.routes;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.quorate.agent.Vault;
+import org.quorate.api.callers.Audit;
+import org.quorate.api.callers.Call;
+import org.quorate.api.control.ClusterControl;
+import org.quorate.api.http.CallRefusal;
+import org.quorate.api.http.Reply;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.decision.situation.Rewriting;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ConfigurationEdit.PutResource;
+import org.quorate.model.EnumWords;
+import org.quorate.model.Parameter;
+import org.quorate.model.Printable;
+import org.quorate.model.Resource;
+import org.quorate.model.Secrets;
+import org.quorate.model.Suggestion;
+import org.quorate.state.ClusterState;
+import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.NodeStatus.Kind;
+
+/** The calls that seal, unseal and show parameters. */
+final class SecretCalls {
+
+    /** How long to wait for the nodes to confirm that they have applied a change. */
+    private static final Duration ARRIVAL = Duration.ofSeconds(5);
+    private static final Duration LOOK = Duration.ofMillis(50);
+
+    private final ClusterControl control;
+    private final InstantSource clock;
+    private final EditCalls edits;
+    private final Vault vault;
+
+    SecretCalls(ClusterControl control, InstantSource clock, EditCalls edits) {
+        this.control = control;
+        this.clock = clock;
+        this.edits = edits;
+        vault = control.vault();
+    }
+
+    /** The operations on a secret. */
+    enum Doing {
+        SET, STASH, UNSTASH, DELETE, SHOW, CHECK
+    }
+
+    Reply secret(Call call) throws InterruptedException {
+        var body = call.body("v", "key", "client", "resource", "parameter", "do", "value", "wait");
+        var asked = body.field("do").word(Doing.class);
+        var arrival = Call.wait(body, "wait", ARRIVAL);
+        if (asked == Doing.SHOW || asked == Doing.CHECK) {
+            var parameter = parameter(control.state(), body);
+            if (asked == Doing.SHOW) {
+                Audit.record(control, call, "a secret is shown: " + path(parameter));
+            }
+            return asked == Doing.SHOW ? shown(parameter) : reply(call, checked(parameter), arrival);
+        }
+        var key = Call.key(body);
+        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
+            var state = control.state();
+            if (state.keys().holds(key)) {
+                return reply(call, Reply.fields().put("duplicate", true), arrival);
+            }
+            var parameter = parameter(state, body);
+            var doing = asked == Doing.SET && isInClear(parameter, body.text("value")) ? Doing.STASH : asked;
+            var changed = changed(parameter, doing, body);
+            if (changed.equals(parameter.resource())) {
+                return reply(call, Reply.fields().put("unnecessary", true), arrival);
+            }
+            var change = new EditCalls.Change(call.caller(), key, List.of(new PutResource(changed)), origin,
+                    "resource secret " + changed.id() + " " + EnumWords.word(doing)
+                            + " " + parameter.name());
+            var effect = doing == Doing.STASH || doing == Doing.UNSTASH
+                    ? edits.rewrite(state.cib(), change,
+                            after -> Rewriting.of(state, after, clock.instant()))
+                    : edits.commit(state.cib(), change);
+            if (effect == EditCalls.Effect.TAKEN) {
+                return reply(call, Reply.fields().put("version", state.cib().version() + 1), arrival);
+            }
+        }
+        throw new CallRefusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
+    }
+
+    /** Opens, checks or seals values apart from any resource, for a backup and its restoring. */
+    Reply values(Call call) {
+        var body = call.body("v", "key", "client", "open", "check", "seal");
+        var opened = new TreeMap<String, String>();
+        body.list("open", JsonAt::text)
+                .forEach(sealed -> vault.open(sealed).ifPresent(value -> opened.put(sealed, value)));
+        if (!opened.isEmpty()) {
+            Audit.record(control, call, "secrets are shown: " + opened.size() + " sealed values");
+        }
+        return Reply.ok(Reply.fields().put("opened", Json.texts(opened))
+                .put("foreign", Json.texts(body.list("check", JsonAt::text).stream()
+                        .filter(sealed -> vault.open(sealed).isEmpty()).toList()))
+                .put("sealed", Json.texts(body.list("seal", value -> vault.seal(value.text())))));
+    }
+
+    private static Parameter parameter(ClusterState state, JsonAt body) {
+        var id = body.text("resource");
+        var resources = state.configuration().resources();
+        var resource = resources.stream().filter(each -> each.id().value().equals(id)).findFirst()
+                .orElseThrow(() -> new CallRefusal(Reply.NOT_FOUND, "resource " + id,
+                        "there is no resource '" + id + "'" + Suggestion.hint(id,
+                                resources.stream().map(each -> each.id().value()).toList())));
+        return Parameter.of(resource, body.text("parameter"))
+                .orElseThrow(() -> new CallRefusal(Reply.CONFLICT, "resource " + id,
+                        "it has no agent; parameters are those of its members"));
+    }
+
+    private static String path(Parameter parameter) {
+        return "resource " + parameter.resource().id() + " params " + parameter.name();
+    }
+
+    private Resource changed(Parameter parameter, Doing doing, JsonAt body) {
+        if (doing == Doing.SET) {
+            var value = body.text("value");
+            var now = parameter.values();
+            boolean isSo = !now.isEmpty()
+                    && now.stream().allMatch(each -> vault.open(each).equals(Optional.of(value)));
+            return isSo ? parameter.resource() : parameter.set(sealed(parameter, value));
+        }
+        isSet(parameter);
+        return switch (doing) {
+            case STASH -> parameter
+                    .rewritten(value -> Secrets.isSealed(value) ? value : sealed(parameter, value));
+            case UNSTASH -> parameter
+                    .rewritten(value -> Secrets.isSealed(value) ? opened(parameter, value) : value);
+            case DELETE -> parameter.removed();
+            case SET, SHOW, CHECK -> parameter.resource();
+        };
+    }
+
+    /** Whether the configuration has this value in clear, so that setting it only seals it. */
+    private static boolean isInClear(Parameter parameter, String value) {
+        return !parameter.values().isEmpty() && parameter.values().stream().allMatch(value::equals);
+    }
+
+    private static void isSet(Parameter parameter) {
+        if (parameter.values().isEmpty()) {
+            throw new CallRefusal(Reply.NOT_FOUND, path(parameter), "is not set");
+        }
+    }
+
+    private String sealed(Parameter parameter, String value) {
+        var fault = !Secrets.isForAgentAlone(parameter.name())
+                ? "the cluster reads it itself, so it cannot be a secret"
+                : value.isEmpty()
+                        ? "a secret cannot be empty"
+                        : Secrets.isSealed(value)
+                                ? "'" + Secrets.SEALED + "' is the prefix of sealed values; give the "
+                                        + "value itself"
+                                : unfit(parameter.resource(), value);
+        if (!fault.isEmpty()) {
+            throw new CallRefusal(Reply.INVALID, path(parameter), fault);
+        }
+        return vault.seal(value);
+    }
+
+    /** Checks the clear value. The usual checks see only the sealed one. */
+    private static String unfit(Resource resource, String value) {
+        if (!Printable.isText(value)) {
+            return "the value has a control character; only tabs and line feeds may be in values";
+        }
+        boolean isOfFenceDevice = resource instanceof Resource.Primitive primitive
+                && primitive.isFenceDevice();
+        return isOfFenceDevice && value.strip().contains("\n")
+                ? "has more than one line, and a fence agent reads one line per parameter"
+                : "";
+    }
+
+    private String opened(Parameter parameter, String sealed) {
+        return vault.open(sealed).orElseThrow(() -> new CallRefusal(Reply.CONFLICT, path(parameter),
+                "was sealed in another cluster, or changed since; set it again"));
+    }
+
+    private Reply shown(Parameter parameter) {
+        isSet(parameter);
+        var value = parameter.values().getFirst();
+        return Reply.ok(Secrets.isSealed(value)
+                ? Reply.fields().put("value", opened(parameter, value))
+                : Reply.fields().put("value", value).put("clear", true));
+    }
+
+    private Json.Fields checked(Parameter parameter) {
+        isSet(parameter);
+        for (var value : parameter.values()) {
+            if (!Secrets.isSealed(value)) {
+                throw new CallRefusal(Reply.CONFLICT, path(parameter),
+                        "is not a secret: it is stored in the configuration as plain text; stash it");
+            }
+            opened(parameter, value);
+        }
+        return Reply.fields();
+    }
+
+    /** Waits for the members to apply the change, up to the limit, and lists those that have. */
+    private Reply reply(Call call, Json.Fields fields, Duration limit) throws InterruptedException {
+        long index = control.state().position().index();
+        call.await(part -> {
+            Thread.sleep(part.compareTo(LOOK) < 0 ? part : LOOK);
+            return members().stream().allMatch(node -> control.hasApplied(node, index));
+        }, limit);
+        var have = members().stream().filter(node -> control.hasApplied(node, index)).toList();
+        var lack = control.state().resourceNodes().stream().filter(node -> !have.contains(node)).toList();
+        return Reply.ok(fields.put("have", Json.list(have, node -> Json.text(node.value())))
+                .putUnlessEmpty("lack", Json.list(lack, node -> Json.text(node.value())))
+                .putUnlessEmpty("unsafe", Json.texts(control.unsafe())));
+    }
+
+    private List<NodeName> members() {
+        return control.state().nodes().entrySet().stream()
+                .filter(node -> node.getValue().isMember()
+                        && node.getValue().traits().kind() == Kind.NODE)
+                .map(Map.Entry::getKey).toList();
+    }
+}

@@ -1,0 +1,65 @@
+package org.quorate.api.status;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.quorate.model.Configuration;
+import org.quorate.model.Durations;
+import org.quorate.model.MetaAttributes;
+import org.quorate.model.Problem;
+import org.quorate.model.ResourceId;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Graces;
+import org.quorate.state.NodeStatus.Isolation;
+
+/** What status and commit say of graces, and of resources that have escaped their guardian. */
+public final class GraceNotes {
+
+    private GraceNotes() {}
+
+    static List<String> of(ClusterState state) {
+        var notes = new ArrayList<String>();
+        state.nodes().forEach((node, status) -> {
+            var graced = new TreeSet<ResourceId>();
+            var escaped = new TreeSet<ResourceId>();
+            state.resources().forEach((id, resource) -> resource.owners().stream()
+                    .filter(owner -> owner.node().equals(node)).forEach(owner -> {
+                        if (Graces.protects(state, owner)) {
+                            graced.add(id);
+                        } else if (state.hasGraces() && !owner.isLost() && owner.isolation() == Isolation.NONE
+                                && status.traits().isolation() != Isolation.NONE) {
+                            escaped.add(id);
+                        }
+                    }));
+            if (!graced.isEmpty()) {
+                notes.add(node + " is away and may still run " + names(graced) + "; it has a grace of "
+                        + Graces.next(state, node).map(Durations::text).orElseThrow() + " to come back");
+            }
+            if (!escaped.isEmpty()) {
+                notes.add("killing would not end " + names(escaped) + " on " + node + ", so a takeover needs "
+                        + "fencing; let the cluster start it: crm resource restart "
+                        + escaped.first().resource());
+            }
+        });
+        return notes;
+    }
+
+    /**
+     * The graces of a configuration that have no effect, because the cluster was upgraded and has none yet.
+     */
+    public static List<Problem> idle(ClusterState state, Configuration configuration) {
+        if (state.hasGraces() || Graces.areDue(state)) {
+            return List.of();
+        }
+        return configuration.primitives().stream()
+                .filter(one -> MetaAttributes.unconditional(configuration, one.id(), "grace").isPresent())
+                .map(one -> new Problem("primitive " + one.id(),
+                        "its grace has no effect until you run: crm cluster turn-on-graces"))
+                .toList();
+    }
+
+    private static String names(Set<ResourceId> ids) {
+        return String.join(", ", ids.stream().map(ResourceId::value).toList());
+    }
+}

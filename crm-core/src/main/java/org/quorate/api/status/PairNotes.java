@@ -1,0 +1,92 @@
+package org.quorate.api.status;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.quorate.api.control.ClusterSnapshot;
+import org.quorate.api.control.NoQuorumView;
+import org.quorate.membership.NodeName;
+import org.quorate.model.OptionCatalog;
+import org.quorate.rules.Observers;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Graces;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Pairs;
+import org.quorate.state.Stopgaps;
+
+/** What status says of a node without a majority, and of two machines. */
+public final class PairNotes {
+
+    /** After this long without a majority, status names the way out. */
+    private static final Duration LASTING = Duration.ofSeconds(5);
+
+    private PairNotes() {}
+
+    static List<String> of(ClusterSnapshot snapshot) {
+        var state = snapshot.state();
+        var notes = new ArrayList<String>();
+        snapshot.alone().map(NoQuorumView::served).filter(served -> !served.isEmpty())
+                .ifPresent(
+                        served -> notes.add("this node serves " + names(served)
+                                + " without a majority; the other node may serve that too"));
+        if (snapshot.alone().isPresent() && !state.nodes().isEmpty()
+                && snapshot.view().heard().contactAge().compareTo(LASTING) >= 0) {
+            notes.add(
+                    "'crm cluster force-quorum' goes on without the other voters, if they are off");
+        }
+        state.voters().awaited().stream()
+                .filter(voter -> state.voters().lineage().isExpelled(voter.name(), voter.number() - 1)
+                        && voter.number() > 1)
+                .forEach(voter -> notes.add(wayBack(voter.name(), voter.number())));
+        if (snapshot.alone().isEmpty()) {
+            notes.addAll(silentObservers(state));
+            if (isUnpaired(snapshot)) {
+                notes.add(
+                        "with two voters, neither goes on without the other; to let one fence the other and "
+                                + "go on alone: " + (state.hasGraces()
+                                        ? ""
+                                        : "crm cluster turn-on-graces, and ")
+                                + "crm configure property " + Pairs.OPTION + "=true");
+            }
+        }
+        return notes;
+    }
+
+    public static String wayBack(NodeName node, int number) {
+        return node
+                + " must not start with its old state; before its daemon starts, type there: quorated rejoin "
+                + "--number " + number;
+    }
+
+    /** A cluster whose rules are about to be turned on needs no advice. */
+    private static boolean isUnpaired(ClusterSnapshot snapshot) {
+        var state = snapshot.state();
+        var voters = snapshot.view().quorum().voters();
+        return voters.size() == 2 && Stopgaps.dataNodes(state).equals(voters)
+                && !state.voters().hasPairRules()
+                && OptionCatalog.property(state.configuration(), Pairs.OPTION).isEmpty()
+                && !Graces.isNew(state);
+    }
+
+    private static List<String> silentObservers(ClusterState state) {
+        var notes = new ArrayList<String>();
+        for (var observer : Observers.of(state.configuration())) {
+            state.nodes().forEach((node, status) -> {
+                if (status.isMember() && status.traits().kind() == NodeStatus.Kind.NODE
+                        && !Observers.answers(observer, status.attributes())) {
+                    notes.add("observer " + observer.id() + " does not answer on " + node + "; without one, "
+                            + node
+                            + " neither serves nor fences when it misses its peer. Check its target, or add "
+                            + "another");
+                }
+            });
+        }
+        return notes;
+    }
+
+    public static String names(Collection<?> names) {
+        return names.stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,181 @@
+package org.quorate.api.status;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.quorate.access.Acls;
+import org.quorate.api.control.ClusterSnapshot;
+import org.quorate.api.control.ClusterView;
+import org.quorate.api.control.NoQuorumView;
+import org.quorate.api.http.Reply;
+import org.quorate.codec.StatusJson;
+import org.quorate.decision.fencing.UnprovenDevices;
+import org.quorate.history.ActionWords;
+import org.quorate.membership.NodeName;
+import org.quorate.model.OptionCatalog;
+import org.quorate.model.QuorumLoss;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Action;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Owners;
+import org.quorate.state.Pairs;
+import org.quorate.state.Work;
+import org.quorate.status.Assessment;
+import org.quorate.status.ClusterStatus;
+import org.quorate.status.Look;
+import org.quorate.status.NodeLine;
+import org.quorate.status.QuorumStatus;
+import org.quorate.status.TransitionStatus;
+
+/** Makes the status from the agreed state, this node's view and the decision. */
+public final class StatusMaking {
+
+    private final ClusterSnapshot snapshot;
+    private final ClusterView control;
+    private final ResourceStatusLines resources;
+
+    private StatusMaking(ClusterSnapshot snapshot, ClusterView control) {
+        this.snapshot = snapshot;
+        this.control = control;
+        resources = new ResourceStatusLines(snapshot, control);
+    }
+
+    public static Reply reply(ClusterView control, Instant now) {
+        return Reply.ok(Reply.fields().putAll(StatusJson.json(of(control, now))));
+    }
+
+    public static ClusterStatus of(ClusterView control, Instant now) {
+        return new StatusMaking(ClusterSnapshot.of(control), control).status(now);
+    }
+
+    private ClusterStatus status(Instant now) {
+        var state = snapshot.state();
+        var view = snapshot.view();
+        var source = new ClusterStatus.Source(clusterName(), view.node().value(), view.version(),
+                view.logFile().toString(), now, view.revision(), state.position().index(),
+                state.cib().version());
+        var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
+                state.hasGraces(), unsafe(), notes());
+        return new ClusterStatus(source, quorum(), transition(), remarks,
+                snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
+                        .toList(),
+                resources.all(), state.fencings(), snapshot.touch());
+    }
+
+    private String clusterName() {
+        return snapshot.state().configuration().property("cluster-name").orElse(snapshot.view().cluster());
+    }
+
+    private QuorumStatus quorum() {
+        var view = snapshot.view();
+        var voters = snapshot.state().voters();
+        boolean hasSpareReplica = control.replicas().stream()
+                .anyMatch(node -> !voters.allow(node) && voters.awaited(node).isEmpty());
+        return new QuorumStatus(view.quorum().isQuorate(), view.dc().map(NodeName::value),
+                snapshot.alone().map(NoQuorumView::since), view.quorum().leaseRemaining(),
+                view.quorum().voters().stream().map(this::vote).toList(), Pairs.isPair(snapshot.state()),
+                !voters.haveSettled() || hasSpareReplica, List.copyOf(voters.awaited()));
+    }
+
+    private QuorumStatus.Vote vote(NodeName voter) {
+        var heard = snapshot.view().heard();
+        return new QuorumStatus.Vote(voter.value(), voter.equals(snapshot.view().node()),
+                Optional.ofNullable(heard.heard().get(voter)), Optional.ofNullable(heard.hears().get(voter))
+                        .map(nodes -> nodes.stream().map(NodeName::value).toList()));
+    }
+
+    private TransitionStatus transition() {
+        var progress = snapshot.state().progress();
+        var transition = progress.transition();
+        long done = transition.actions().stream().filter(action -> progress.hasSucceeded(action.id()))
+                .count();
+        long ended = transition.actions().stream().filter(progress::hasEnded).count();
+        boolean isSettled = snapshot.isSettled() && logTrouble().isEmpty() && !snapshot.touch().isCritical();
+        return new TransitionStatus(isSettled, transition.id(), transition.basedOn(),
+                transition.actions().size(), done, ended - done, snapshot.decision().actionsToCome(),
+                snapshot.open().stream().map(this::pending).toList());
+    }
+
+    private TransitionStatus.Pending pending(Action action) {
+        var work = action.work();
+        return new TransitionStatus.Pending(action.id().toString(), ActionWords.verb(work),
+                work.subject().map(ResourceId::value).orElse(""),
+                work instanceof Work.Fence fence ? fence.target().value() : "",
+                work.runsOn().value(),
+                action.after().stream().allMatch(snapshot.state().progress()::hasSucceeded),
+                control.words(action.reason()));
+    }
+
+    private NodeLine node(NodeName name, List<NodeStatus> known) {
+        var life = known.stream().findFirst().map(status -> new NodeLine.Life(status.presence(),
+                Optional.of(status.since()), status.incarnation().value(),
+                Optional.of(Owners.isolationOf(snapshot.state(), status)), status.traits().version()));
+        return new NodeLine(name.value(),
+                known.isEmpty() ? NodeStatus.Kind.NODE : known.getFirst().traits().kind(),
+                life, snapshot.nodeIs(name, "standby") || snapshot.decision().isStandbyByFailure(name),
+                snapshot.nodeIs(name, "maintenance"), snapshot.attributes(name),
+                snapshot.transientAttributes(name), sight(name));
+    }
+
+    private NodeLine.Sight sight(NodeName name) {
+        if (name.equals(snapshot.view().node())) {
+            return NodeLine.Sight.SELF;
+        }
+        if (snapshot.alone().isEmpty()) {
+            return snapshot.touch().silences(name.value()) ? NodeLine.Sight.SILENT : NodeLine.Sight.AGREED;
+        }
+        var heard = snapshot.view().heard().heard().get(name);
+        return heard == null
+                || heard.compareTo(Owners.timings(snapshot.state().configuration()).failureDetection()) > 0
+                        ? NodeLine.Sight.SILENT
+                        : NodeLine.Sight.HEARD;
+    }
+
+    private List<String> notes() {
+        var notes = new ArrayList<String>();
+        snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
+        notes.addAll(control.notes());
+        if (snapshot.view().quorum().isQuorate()) {
+            notes.remove(Assessment.RESTARTED);
+        }
+        notes.addAll(GraceNotes.of(snapshot.state()));
+        notes.addAll(PairNotes.of(snapshot));
+        logTrouble().ifPresent(notes::add);
+        return notes;
+    }
+
+    /** Without quorum a wait for the log needs no note of its own. */
+    private Optional<String> logTrouble() {
+        var heard = snapshot.view().heard();
+        if (heard.logFault().isPresent()) {
+            return Optional.of(Assessment.UNWRITABLE_LOG + ", so this status may be out of date: "
+                    + heard.logFault().get() + ". It keeps its resources, unless the others go on without it "
+                    + "for 2 minutes, and recovers by itself once that is mended");
+        }
+        long waitedS = heard.logWaited().toSeconds();
+        return snapshot.view().quorum().isQuorate() && waitedS >= Look.LOG_WAIT.toSeconds()
+                ? Optional.of("results or changes have waited " + waitedS + " s for the log, so this status "
+                        + "may be out of date")
+                : Optional.empty();
+    }
+
+    /** Settings that void the cluster's safety guarantees. */
+    private List<String> unsafe() {
+        var unsafe = new ArrayList<>(control.unsafe());
+        var configuration = snapshot.state().configuration();
+        if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
+            unsafe.add("fencing-enabled=false: a node that does not answer is considered dead without proof");
+        } else {
+            unsafe.addAll(UnprovenDevices.unguarded(snapshot.state(), snapshot.at()));
+        }
+        if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
+            unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
+        }
+        if (Acls.areWanted(configuration) && !Acls.areEnforced(snapshot.state())) {
+            unsafe.add("enable-acl=true protects nothing yet: any user who may call the daemon may change "
+                    + "everything, until: crm access enforce");
+        }
+        return unsafe;
+    }
+}

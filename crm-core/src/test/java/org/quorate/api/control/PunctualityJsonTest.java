@@ -1,0 +1,37 @@
+package org.quorate.api.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.quorate.membership.ThreadPriority;
+import org.quorate.membership.Timings;
+import org.quorate.membership.Vitals;
+
+class PunctualityJsonTest {
+
+    private static final Timings CALM = Timings.from(Timings.CALM_WITHOUT_PRIORITY);
+
+    private static List<String> advice(ThreadPriority urgency, Timings inForce) {
+        var vitals = new Vitals(urgency, Duration.ZERO, Duration.ZERO, new TreeMap<>(), 0, 0);
+        return PunctualityJson.advice(
+                new Punctuality(vitals, urgency, Duration.ZERO, Duration.ZERO), inForce);
+    }
+
+    @Test
+    void realTimePriorityNeedsNoAdvice() {
+        assertThat(advice(ThreadPriority.REAL_TIME, Timings.DEFAULT)).isEmpty();
+    }
+
+    @Test
+    void withoutRealTimePriorityAdviceDependsOnFailureDetection() {
+        assertThat(advice(ThreadPriority.NONE, Timings.DEFAULT)).singleElement().asString()
+                .contains("no real-time priority", "failure-detection=500ms", "LimitRTPRIO=2");
+        assertThat(advice(ThreadPriority.FAVOURED, Timings.DEFAULT)).singleElement()
+                .asString()
+                .contains("only niceness", "cpu.rt_runtime_us");
+        assertThat(advice(ThreadPriority.NONE, CALM)).isEmpty();
+    }
+}
