@@ -12,6 +12,7 @@ import java.util.function.IntSupplier;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.routes.Watch;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.executor.ResourceProcesses;
 import org.quorate.history.AppliedEntry;
 import org.quorate.membership.NodeName;

@@ -2,6 +2,8 @@ package org.quorate.daemon;
 
 import org.quorate.daemon.alerts.Alerts;
 import org.quorate.daemon.journal.HistoryStore;
+import org.quorate.daemon.logging.Narrator;
+import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.history.AppliedEntry;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;

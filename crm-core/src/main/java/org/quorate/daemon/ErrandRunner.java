@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.ErrandTaker;
 import org.quorate.model.Printable;
 import org.slf4j.Logger;

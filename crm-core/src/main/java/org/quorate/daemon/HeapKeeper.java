@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
+import org.quorate.daemon.process.Crash;
 import org.quorate.executor.Throttle;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.quorate.daemon.enrolment.PortProbe;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.HostPort;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Voter;

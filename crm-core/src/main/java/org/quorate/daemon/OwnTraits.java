@@ -1,12 +1,14 @@
 package org.quorate.daemon;
 
-import org.quorate.state.FeatureLevel;
-import org.quorate.model.Release;
 import java.time.Duration;
 import java.util.Optional;
+import org.quorate.daemon.settings.DaemonSettings;
+import org.quorate.daemon.settings.VoterAddresses;
 import org.quorate.executor.GuardedWatchdog;
 import org.quorate.executor.Guardian;
 import org.quorate.membership.Timings;
+import org.quorate.model.Release;
+import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,6 +8,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.setup.Security;
 import org.slf4j.LoggerFactory;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.quorate.daemon.process.Crash;
 import org.quorate.membership.Reach;
 import org.quorate.status.Lapse;
 import org.quorate.status.LapseTally;

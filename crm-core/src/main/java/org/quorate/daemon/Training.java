@@ -29,6 +29,8 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.daemon.ports.Ports;
+import org.quorate.daemon.process.Program;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.Guardian;
 import org.quorate.membership.HostPort;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.Invitations;
 import org.quorate.codec.CodecException;
-import org.quorate.daemon.DaemonSettings;
+import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.keys.KeyEntry;
 import org.quorate.membership.setup.CertificateAuthority;
