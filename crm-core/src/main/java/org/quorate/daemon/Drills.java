@@ -13,7 +13,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.routes.Watch;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.daemon.settings.DaemonSettings;
-import org.quorate.executor.ResourceProcesses;
+import org.quorate.executor.isolation.ResourceProcesses;
 import org.quorate.history.AppliedEntry;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;

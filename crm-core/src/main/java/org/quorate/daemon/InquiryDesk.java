@@ -1,6 +1,5 @@
 package org.quorate.daemon;
 
-import java.util.function.Function;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,11 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Objection;
 import org.quorate.codec.CommandCodec;
-import org.quorate.executor.Validations;
+import org.quorate.executor.operations.Validations;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Submission;
 import org.quorate.state.Command;

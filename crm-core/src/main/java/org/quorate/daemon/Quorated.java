@@ -17,7 +17,7 @@ import org.quorate.daemon.process.Program;
 import org.quorate.daemon.process.RestartMark;
 import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.daemon.settings.SettingsFile;
-import org.quorate.executor.PlainCheck;
+import org.quorate.executor.operations.PlainCheck;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Timings;
 import org.quorate.membership.assembly.MembershipAssembly;

@@ -14,9 +14,19 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.Vault;
 import org.quorate.agent.trial.TriedAgent;
-import org.quorate.executor.ExecutorSettings.Folders;
-import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.executor.folders.AgentOutput;
+import org.quorate.executor.folders.ExecutorSettings;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
+import org.quorate.executor.folders.ExecutorSettings.Tracking;
+import org.quorate.executor.folders.OutputFolder;
+import org.quorate.executor.isolation.ResourceProcesses;
+import org.quorate.executor.launch.AgentLauncher;
+import org.quorate.executor.launch.AgentRun;
+import org.quorate.executor.launch.InstalledAgents;
+import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.systemd.SystemdUnits;
+import org.quorate.executor.tracking.ResourceCgroups;
+import org.quorate.executor.tracking.ResourceTraces;
 import org.quorate.model.Durations;
 
 /**

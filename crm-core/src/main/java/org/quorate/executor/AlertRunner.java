@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.quorate.executor.launch.AgentLauncher;
+import org.quorate.executor.launch.AgentRun;
 import org.quorate.model.Alert;
 import org.quorate.model.Printable;
 import org.slf4j.Logger;

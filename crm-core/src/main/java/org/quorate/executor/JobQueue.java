@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Urgency;
 import org.quorate.agent.check.CheckSettings;
+import org.quorate.executor.launch.AgentThreads;
 
 /**
  * The queue of agent jobs. The most urgent job starts first, and among equals the oldest. The jobs of one

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.diagnosis.DrbdFacts;
+import org.quorate.executor.linux.DrbdEvents;
+import org.quorate.executor.linux.NetworkEvents;
+import org.quorate.executor.operations.ExplainedOperations;
+import org.quorate.executor.tracking.PresentAddresses;
+import org.quorate.executor.tracking.ResourceAddresses;
 
 /**
  * Runs monitors early when the kernel reports a change of an address, a link or a DRBD disk. Listening starts

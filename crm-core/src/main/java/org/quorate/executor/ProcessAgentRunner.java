@@ -9,6 +9,10 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.AgentRunner;
+import org.quorate.executor.launch.AgentRun;
+import org.quorate.executor.linux.Posix;
+import org.quorate.executor.operations.Reloads;
+import org.quorate.executor.tracking.ResourceTraces;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

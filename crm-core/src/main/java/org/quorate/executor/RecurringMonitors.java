@@ -17,6 +17,10 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FailuresInARow;
 import org.quorate.agent.MonitorRunner;
+import org.quorate.executor.launch.AgentRun;
+import org.quorate.executor.linux.Posix;
+import org.quorate.executor.operations.TimedOperations;
+import org.quorate.executor.tracking.ResourceTraces;
 
 /**
  * Runs recurring monitors. Each cycles through waiting, queued and running. It can be ended in any of these

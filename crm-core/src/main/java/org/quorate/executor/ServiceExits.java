@@ -10,6 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.quorate.agent.AgentCall;
+import org.quorate.executor.linux.ProcessExits;
+import org.quorate.executor.linux.ProcessTable;
 
 /**
  * Runs a resource's monitor at once when one of its processes exits. Only the top-level processes of a

@@ -16,12 +16,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
-import org.quorate.model.AgentName;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FenceOutcome;
-import org.quorate.executor.ExecutorSettings.Folders;
-import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.executor.folders.ExecutorSettings;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
+import org.quorate.executor.folders.ExecutorSettings.Tracking;
+import org.quorate.executor.isolation.Guardian;
+import org.quorate.executor.linux.ProcessTable;
+import org.quorate.executor.tracking.ResourceCgroups;
+import org.quorate.model.AgentName;
 
 /** An executor in its own folder, with agents written by tests. Closing it kills all that it started. */
 public final class ExecutorFixture implements AutoCloseable {

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.executor.ExecutorSettings.Tracking;
+import org.quorate.executor.folders.ExecutorSettings.Tracking;
+import org.quorate.executor.isolation.Guardian;
+import org.quorate.executor.linux.Posix;
 import org.quorate.membership.Timings;
 
 /** What the guardian does to be in time, and what it says of that. */

@@ -25,6 +25,10 @@ import org.quorate.agent.FenceOrder;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.agent.Vault;
 import org.quorate.agent.check.CheckSettings;
+import org.quorate.executor.folders.OutputFolder;
+import org.quorate.executor.launch.AgentLauncher;
+import org.quorate.executor.launch.AgentRun;
+import org.quorate.executor.tracking.ResourceCgroups;
 import org.quorate.model.AgentName;
 
 /** A password that a program was given is masked in all that is taken from its output. */

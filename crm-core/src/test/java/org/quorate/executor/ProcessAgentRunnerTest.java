@@ -21,13 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.AgentCall;
-import org.quorate.model.AgentName;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentOutcome.CouldNotRun;
 import org.quorate.agent.AgentOutcome.Exited;
 import org.quorate.agent.AgentOutcome.NotInstalled;
 import org.quorate.agent.AgentOutcome.TimedOut;
 import org.quorate.agent.ExitCode;
+import org.quorate.executor.linux.ProcessTable;
+import org.quorate.model.AgentName;
 
 class ProcessAgentRunnerTest {
 

@@ -3,6 +3,7 @@ package org.quorate.executor;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import org.quorate.executor.linux.Posix;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;

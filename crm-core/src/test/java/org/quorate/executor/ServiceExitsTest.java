@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.ExitCode;
+import org.quorate.executor.linux.Posix;
 import org.quorate.model.AgentName;
 
 /** A process exit triggers a monitor at once. The regular monitor interval in these tests is ten minutes. */

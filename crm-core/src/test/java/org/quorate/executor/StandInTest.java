@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.executor.linux.Posix;
 
 /** The guardian stands still, and the daemon finds that out shortly before a deadline. */
 class StandInTest {

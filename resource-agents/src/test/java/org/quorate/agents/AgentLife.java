@@ -10,13 +10,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
-import org.quorate.model.AgentName;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.Vault;
-import org.quorate.executor.ExecutorSettings;
-import org.quorate.executor.ExecutorSettings.Folders;
-import org.quorate.executor.ExecutorSettings.Tracking;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.folders.ExecutorSettings;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
+import org.quorate.executor.folders.ExecutorSettings.Tracking;
+import org.quorate.model.AgentName;
 
 /** A program that runs one agent through its life cycle, and writes each action and exit code to a file. */
 final class AgentLife {

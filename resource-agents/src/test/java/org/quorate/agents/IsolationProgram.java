@@ -13,8 +13,8 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.Vault;
-import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.model.AgentName;
 
 /**

@@ -15,8 +15,8 @@ import org.awaitility.Awaitility;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Vault;
-import org.quorate.executor.ExecutorSettings;
 import org.quorate.executor.LocalExecutor;
+import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.model.AgentName;
 
 /**

@@ -18,7 +18,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.ExitCode;
 import org.quorate.executor.LocalExecutor;
-import org.quorate.executor.Pauses;
+import org.quorate.executor.isolation.Pauses;
 import org.quorate.membership.BootClock;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEffect;

@@ -1,7 +1,7 @@
 package org.quorate.daemon.settings;
 
 import java.nio.file.Path;
-import org.quorate.executor.ExecutorSettings;
+import org.quorate.executor.folders.ExecutorSettings;
 
 /** Derives the executor's settings from the daemon's settings and environment. */
 public final class ExecutorSetUp {

@@ -8,9 +8,9 @@ import java.util.SortedSet;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.trial.TriedAgent;
-import org.quorate.language.AgentKnowledge;
 import org.quorate.executor.AgentBench;
-import org.quorate.executor.ExecutorSettings.Folders;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 
 /** Runs this machine's agents directly. Anything a test starts ends with this process, even on a kill. */

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.Lexer;
-import org.quorate.executor.ExecutorSettings.Folders;
 
 /** Tests {@code crm ra} on a machine without a daemon. */
 class AgentLevelTest {

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.Lexer;
-import org.quorate.executor.ExecutorSettings.Folders;
 
 /** Tests the import by simulating the configuration that it prints. */
 class HaresourcesCommandTest {

@@ -24,7 +24,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
-import org.quorate.executor.ExecutorSettings.Folders;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;

@@ -16,9 +16,9 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
-import org.quorate.executor.ExecutorSettings.Folders;
 
 /** Shells on one CIB file. Its agents, shadow CIBs and preferences all live in one temporary folder. */
 public final class ShellOnFile implements AutoCloseable {

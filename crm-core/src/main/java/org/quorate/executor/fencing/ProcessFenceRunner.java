@@ -1,0 +1,171 @@
+package org.quorate.executor.fencing;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import org.quorate.agent.AgentCatalog.Lookup;
+import org.quorate.agent.AgentMetadata;
+import org.quorate.agent.FenceAction;
+import org.quorate.agent.FenceDevice;
+import org.quorate.agent.FenceOrder;
+import org.quorate.agent.FenceOutcome;
+import org.quorate.agent.FenceRunner;
+import org.quorate.executor.launch.AgentRun;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs fence agents as processes, after the delays set by {@code pcmk_*} parameters. */
+public final class ProcessFenceRunner implements FenceRunner {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ProcessFenceRunner.class);
+    /** The limit of pending requests. */
+    private static final int MOST = 1000;
+
+    private final FenceAttempts attempts;
+    private final HostChecks hosts;
+    private final BiConsumer<Long, FenceOutcome> report;
+    private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
+
+    public ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
+        this.attempts = attempts;
+        this.hosts = new HostChecks(attempts);
+        this.report = report;
+    }
+
+    @Override
+    public void fence(long ticket, FenceOrder order) {
+        var run = new AgentRun();
+        if (open.putIfAbsent(ticket, run) != null) {
+            throw new IllegalStateException("ticket " + ticket + " is open already");
+        }
+        if (open.size() > MOST) {
+            finish(ticket, new FenceOutcome.Failed(MOST + " requests are open already", ""));
+            return;
+        }
+        Thread.ofVirtual().name("fence-" + order.target()).start(() -> {
+            var with = order.devices().stream().map(FenceDevice::id).collect(Collectors.joining(","));
+            LOG.info("fencing begins target={} action={} with={}", order.target(), order.action().word(),
+                    with);
+            var outcome = perform(order, run);
+            if (outcome instanceof FenceOutcome.Done) {
+                LOG.info("fenced target={} with={}", order.target(), with);
+            } else {
+                LOG.warn("not fenced target={} with={} outcome={}", order.target(), with,
+                        FenceAttempts.words(outcome));
+            }
+            finish(ticket, outcome);
+        });
+    }
+
+    @Override
+    public void cancel(long ticket) {
+        var run = open.get(ticket);
+        if (run != null) {
+            run.cancel();
+        }
+    }
+
+    public void cancelAll() {
+        open.values().forEach(AgentRun::cancel);
+    }
+
+    private void finish(long ticket, FenceOutcome outcome) {
+        open.remove(ticket);
+        report.accept(ticket, outcome);
+    }
+
+    /** A device with its agent's metadata. */
+    private record Part(FenceDevice device, AgentMetadata metadata) {
+
+        /** The agent is assumed to support any action that {@code pcmk_reboot_action} names. */
+        boolean canReboot() {
+            return metadata.supports(FenceAction.REBOOT)
+                    || device.parameter("pcmk_reboot_action").isPresent();
+        }
+
+        /**
+         * Whether the device turns a node back on after turning it off. An unfencing device must not: it
+         * would restore access to a node that is still running.
+         */
+        boolean turnsOnAgain() {
+            return metadata.supports(FenceAction.ON) && !metadata.isUnfencing()
+                    && device.parameter("provides").isEmpty()
+                    && !device.parameter("pcmk_reboot_action").equals(java.util.Optional.of("off"));
+        }
+    }
+
+    /**
+     * With several devices, such as two power supplies, a reboot first turns all of them off in order, and
+     * then all on. The same applies to a single device that cannot reboot (Pacemaker Explained, "Fencing").
+     */
+    private FenceOutcome perform(FenceOrder order, AgentRun run) {
+        var parts = new ArrayList<Part>();
+        for (var device : order.devices()) {
+            switch (attempts.metadata(device)) {
+                case Lookup.Unknown(var why) -> {
+                    return new FenceOutcome.NotInstalled(why);
+                }
+                case Lookup.Unreadable(var why) -> {
+                    return new FenceOutcome.Failed(why, "");
+                }
+                case Lookup.Found(var metadata) -> parts.add(new Part(device, metadata));
+            }
+        }
+        for (var part : parts) {
+            var refusal = hosts.refusal(order.call(part.device(), order.action()), part.metadata(), run);
+            if (refusal.isPresent()) {
+                return new FenceOutcome.Failed(refusal.get(), "");
+            }
+        }
+        if (!run.pause(order.delay())) {
+            return new FenceOutcome.Failed("cancelled", "");
+        }
+        boolean isCycle = order.action() == FenceAction.REBOOT
+                && (parts.size() > 1 || !parts.getFirst().canReboot());
+        var outcome = each(order, parts, isCycle ? FenceAction.OFF : order.action(), run);
+        if (isCycle && outcome instanceof FenceOutcome.Done) {
+            turnOnAgain(order, parts, run);
+        }
+        return outcome;
+    }
+
+    /** The last device's outcome, or that of the first one that failed. */
+    private FenceOutcome each(FenceOrder order, List<Part> parts, FenceAction action, AgentRun run) {
+        FenceOutcome outcome = new FenceOutcome.Failed("no device", "");
+        for (var part : parts) {
+            var call = order.call(part.device(), action);
+            var delay = action == FenceAction.OFF || action == FenceAction.REBOOT
+                    ? FenceTimes.delay(call, RandomGenerator.getDefault())
+                    : Duration.ZERO;
+            if (delay.isPositive()) {
+                LOG.info("fencing waits device={} target={} ms={}", part.device().id(), order.target(),
+                        delay.toMillis());
+            }
+            outcome = run.pause(delay)
+                    ? attempts.run(call, part.metadata(), run)
+                    : new FenceOutcome.Failed("cancelled", "");
+            if (!(outcome instanceof FenceOutcome.Done)) {
+                return outcome;
+            }
+        }
+        return outcome;
+    }
+
+    /** A failure here is only logged: a node that stays off is fenced. */
+    private void turnOnAgain(FenceOrder order, List<Part> parts, AgentRun run) {
+        for (var part : parts) {
+            if (part.turnsOnAgain()) {
+                var on = attempts.run(order.call(part.device(), FenceAction.ON), part.metadata(), run);
+                if (!(on instanceof FenceOutcome.Done)) {
+                    LOG.warn("target is off, but did not come on again device={} target={} outcome={}",
+                            part.device().id(), order.target(), FenceAttempts.words(on));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package org.quorate.executor.isolation;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.quorate.agent.Watchdog;
+import org.quorate.executor.folders.GuardianNotes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A watchdog that the guardian operates, because the guardian outlives the daemon. Files in the run folder
+ * tell it when to open and feed the device ({@code Watchdog.pm}).
+ */
+public final class GuardedWatchdog implements Watchdog, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GuardedWatchdog.class);
+    private static final Duration ANSWER = Duration.ofSeconds(5);
+    private static final Duration POLL = Duration.ofMillis(2);
+    private static final Pattern WORKS = Pattern.compile("(?:ready|armed \\d+) (\\d+)");
+    /** The deadline value for a disarmed watchdog. */
+    private static final long NEVER = 0;
+
+    private final Path says;
+    private final TwinRecord record;
+    private volatile Optional<Duration> notice = Optional.empty();
+    private long resetByMs;
+    private long number;
+    private boolean isArmed;
+
+    private GuardedWatchdog(Path says, TwinRecord record, List<Long> earlier) {
+        this.says = says;
+        this.record = record;
+        resetByMs = earlier.isEmpty() ? NEVER : earlier.get(0);
+        number = earlier.isEmpty() ? 0 : earlier.get(1);
+        isArmed = resetByMs != NEVER;
+    }
+
+    /**
+     * Tells the guardian which device to use. Call it before the guardian starts. A watchdog that an earlier
+     * daemon armed stays armed.
+     *
+     * @param wanted empty for none
+     */
+    public static GuardedWatchdog open(Path run, Optional<WatchdogDevice> wanted) throws IOException {
+        var file = run.resolve("watchdog");
+        var device = wanted.flatMap(WatchdogDevice::found);
+        if (device.isPresent()) {
+            GuardianNotes.write(file, List.of(device.get().seconds() + " " + device.get().path()));
+        } else if (Files.exists(run.resolve("watchdog-on"))) {
+            LOG.warn("an earlier run of this daemon turned the watchdog on; it is fed until it can be "
+                    + "turned off");
+        } else {
+            Files.deleteIfExists(file);
+        }
+        wanted.filter(_ -> device.isEmpty())
+                .ifPresent(missing -> LOG.warn("there is no watchdog device={}", missing.path()));
+        var says = run.resolve("watchdog-says");
+        Files.deleteIfExists(says);
+        var earlier = TwinRecord.read(run.resolve("reset"));
+        var watchdog = new GuardedWatchdog(says, TwinRecord.open(run.resolve("reset")), earlier);
+        watchdog.write();
+        return watchdog;
+    }
+
+    /** Waits up to 5 s for the running guardian to report the driver's timeout. */
+    public void awaitNotice() throws IOException {
+        if (!Files.exists(says.resolveSibling("watchdog"))) {
+            return;
+        }
+        var said = await(Pattern.compile("(?:ready|armed|failed) .*"));
+        var works = WORKS.matcher(said);
+        notice = works.matches()
+                ? Optional.of(Duration.ofMillis(Long.parseLong(works.group(1))))
+                : Optional.empty();
+        if (notice.isEmpty()) {
+            LOG.warn("the watchdog cannot be used: {}", said);
+        }
+    }
+
+    @Override
+    public Optional<Duration> notice() {
+        return notice;
+    }
+
+    @Override
+    public synchronized void resetBy(long bootNanos) {
+        resetByMs = Duration.ofNanos(bootNanos).toMillis();
+        if (isArmed) {
+            try {
+                write();
+            } catch (IOException e) {
+                LOG.error("the watchdog will reset this machine, because its deadline cannot be extended:"
+                        + " {}",
+                        e.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public synchronized void arm(Consumer<Arming> told) {
+        if (notice.isEmpty()) {
+            told.accept(new Arming.Refused("this machine has no watchdog to rely on"));
+            return;
+        }
+        try {
+            number += isArmed ? 0 : 1;
+            isArmed = true;
+            write();
+        } catch (IOException e) {
+            told.accept(new Arming.Refused(String.valueOf(e.getMessage())));
+            return;
+        }
+        long mine = number;
+        Thread.ofVirtual().name("watchdog").start(() -> told.accept(answer(mine)));
+    }
+
+    private Arming answer(long mine) {
+        var said = await(Pattern.compile("(?:armed|failed) " + mine + " .*"));
+        if (said.startsWith("armed " + mine + " ")) {
+            return new Arming.Armed();
+        }
+        return new Arming.Refused("the watchdog is not armed: " + said);
+    }
+
+    /** Waits for a matching status from the guardian. Returns the last status on timeout. */
+    private String await(Pattern wanted) {
+        long deadline = System.nanoTime() + ANSWER.toNanos();
+        var said = "the guardian does not answer";
+        while (System.nanoTime() < deadline) {
+            try {
+                said = Files.exists(says) ? Files.readString(says).strip() : said;
+            } catch (IOException e) {
+                said = String.valueOf(e.getMessage());
+            }
+            if (wanted.matcher(said).matches()) {
+                return said;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+        return said;
+    }
+
+    @Override
+    public synchronized void disarm() {
+        try {
+            isArmed = false;
+            write();
+        } catch (IOException e) {
+            LOG.error("the watchdog will reset this machine, as it cannot be disarmed: {}", e.getMessage());
+        }
+    }
+
+    private void write() throws IOException {
+        record.write(isArmed ? resetByMs : NEVER, number);
+    }
+
+    /** Leaves the watchdog to the guardian. */
+    @Override
+    public void close() throws IOException {
+        record.close();
+    }
+}

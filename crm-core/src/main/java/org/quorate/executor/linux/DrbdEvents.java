@@ -1,0 +1,52 @@
+package org.quorate.executor.linux;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports when a local DRBD resource loses its disk or goes down. Uses {@code drbdsetup events2}. */
+public final class DrbdEvents implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DrbdEvents.class);
+    /** The process dies with the daemon, however the daemon ends. */
+    public static final List<String> COMMAND = List.of("/bin/sh", "-c",
+            "PATH=$PATH:/usr/sbin:/sbin exec setpriv --pdeathsig KILL drbdsetup events2 all");
+    private static final Pattern LOSS = Pattern
+            .compile("^(?:destroy resource|change device(?=.* disk:(?:Failed|Diskless))) name:(\\S+)");
+
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /**
+     * Prepares to read the events that the command prints.
+     *
+     * @param lost receives DRBD's resource name, on a separate thread; must return quickly
+     */
+    public DrbdEvents(List<String> command, Consumer<String> lost) {
+        Thread.ofPlatform().name("drbd-events").daemon().start(() -> listen(command, lost));
+    }
+
+    private void listen(List<String> command, Consumer<String> lost) {
+        try {
+            var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            var _ = closed.thenRun(process::destroyForcibly);
+            try (var lines = process.inputReader(StandardCharsets.UTF_8)) {
+                lines.lines().map(LOSS::matcher).filter(Matcher::find)
+                        .forEach(loss -> lost.accept(loss.group(1)));
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.debug("cannot read DRBD events: {}", e.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.complete(null);
+    }
+}
