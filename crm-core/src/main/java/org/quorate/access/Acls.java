@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.quorate.cib.Element;
 import org.quorate.model.Configuration;
 import org.quorate.model.OpaqueElement;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.Problem;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.state.Access.Right;
 import org.quorate.state.ClusterState;
 

@@ -6,12 +6,12 @@ import java.util.stream.Stream;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Secrets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 import org.quorate.state.Access.Right;
 import org.quorate.state.Command;
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.agent.FenceDevice.Cover;
 import org.quorate.agent.FenceDevice.HostCheck;
-import org.quorate.model.Durations;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
+import org.quorate.model.text.Durations;
 
 /** Validates the configuration of a fence device: its targets, its delays and its parameter values. */
 final class DeviceCheck {

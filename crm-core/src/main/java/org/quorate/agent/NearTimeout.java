@@ -2,7 +2,7 @@ package org.quorate.agent;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Warns of an operation that used most of its timeout, because it may time out under load. */
 public final class NearTimeout {

@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.agent.check.CheckSettings;
-import org.quorate.model.Durations;
 import org.quorate.model.Fall;
 import org.quorate.model.Operation;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Secrets;
-import org.quorate.model.Suggestion;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /** Validates a primitive against its agent's metadata. */
 public final class PrimitiveCheck {

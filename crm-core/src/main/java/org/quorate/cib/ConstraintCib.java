@@ -7,9 +7,9 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Constraint.Subject;
-import org.quorate.model.EnumWords;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
+import org.quorate.model.text.EnumWords;
 
 /** Writes constraints as Pacemaker XML. */
 record ConstraintCib(Ids ids) {

@@ -13,13 +13,13 @@ import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Symmetry;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Extras;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.model.text.EnumWords;
 
 /** Reads constraints. The result is empty for a constraint that cannot be parsed. */
 record ConstraintReader(SetReader sets) {

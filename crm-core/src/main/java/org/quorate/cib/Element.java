@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 
 /**
  * An XML element of the CIB. Unknown content is kept, so a round trip loses nothing.

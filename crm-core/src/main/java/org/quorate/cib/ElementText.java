@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * Converts elements to and from text. The writer also writes whole files. The reader only handles a single

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.model.Configuration;
-import org.quorate.model.Layouts;
+import org.quorate.model.edit.Layouts;
 
 /**
  * Copies comments and unreferenced ids from a CIB into the layouts of its objects. Restores the ids when the

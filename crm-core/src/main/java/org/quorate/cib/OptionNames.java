@@ -2,7 +2,7 @@ package org.quorate.cib;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 
 /** Checks quickly whether a CIB sets any unknown option. Most do not, and need not be read into the model. */
 public final class OptionNames {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
-import org.quorate.model.Instants;
 import org.quorate.model.Rule;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Instants;
 
 /** Writes rules as Pacemaker XML. */
 record RuleCib(Ids ids) {

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Comparison;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
 import org.quorate.model.Extras;
-import org.quorate.model.Instants;
 import org.quorate.model.Layout;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Instants;
 
 /**
  * Reads rules. An expression that the model cannot fully represent is kept as XML.

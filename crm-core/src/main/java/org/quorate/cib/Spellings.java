@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.quorate.model.Constraint;
 import org.quorate.model.Layout;
-import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Score;
+import org.quorate.model.edit.Layouts;
 
 /**
  * Attributes that can be written in several ways with one meaning: a default given or left out, an old role

@@ -1,7 +1,7 @@
 package org.quorate.cib;
 
 import org.quorate.model.Configuration;
-import org.quorate.model.Tickets;
+import org.quorate.model.edit.Tickets;
 
 /** Writes ticket states for the status section of a CIB. */
 public final class TicketCib {

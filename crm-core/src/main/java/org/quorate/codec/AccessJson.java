@@ -1,7 +1,7 @@
 package org.quorate.codec;
 
 import java.util.TreeMap;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
 
 /** Tokens and the confirmation of ACLs, for the log and for snapshots. */

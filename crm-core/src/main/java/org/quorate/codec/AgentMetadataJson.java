@@ -11,8 +11,8 @@ import org.quorate.agent.AgentMetadata.Condition;
 import org.quorate.agent.AgentMetadata.Parameter;
 import org.quorate.agent.AgentMetadata.Trait;
 import org.quorate.model.AgentName;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 
 /** Encodes agent metadata in the form that docs/api.md describes. */
 public final class AgentMetadataJson {

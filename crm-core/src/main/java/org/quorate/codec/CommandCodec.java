@@ -6,7 +6,7 @@ import static org.quorate.codec.Json.texts;
 
 import java.time.Instant;
 import org.quorate.history.EntryNotes;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
 import org.quorate.state.Mishap;

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.FencingLevel;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /**
  * Configurations, edits and problems as JSON, in the form that docs/api.md describes. Reading throws

@@ -14,10 +14,10 @@ import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Symmetry;
-import org.quorate.model.EnumWords;
 import org.quorate.model.ResourceId;
 import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
+import org.quorate.model.text.EnumWords;
 
 /** Encodes constraints as JSON. */
 final class ConstraintJson {

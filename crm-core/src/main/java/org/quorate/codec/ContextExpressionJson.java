@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Bounds;
 import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
-import org.quorate.model.Instants;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Instants;
 
 /** Encodes the date, resource and operation expressions of rules. */
 final class ContextExpressionJson {

@@ -6,8 +6,8 @@ import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.Incident;
 import org.quorate.history.IncidentAdvice;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 
 /** Events, incidents and versions as JSON. The API, the history files and reports use the same form. */
 public final class HistoryJson {

@@ -4,7 +4,7 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Objection;
 import org.quorate.model.AgentName;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 
 /**
  * Encodes the parts of an inquiry and its answer. A decoded call is always a {@code validate-all}, whatever

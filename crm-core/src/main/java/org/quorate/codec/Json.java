@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** A JSON value. The order of an object's fields affects its encoding, but not its equality. */
 public sealed interface Json {

@@ -11,9 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Suggestion;
 
 /**
  * A JSON value with its path, for reading. A missing or mistyped value throws a {@link CodecException} that

@@ -4,7 +4,7 @@ import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
 
 import java.time.Duration;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Boot;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;

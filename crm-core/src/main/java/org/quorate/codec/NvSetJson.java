@@ -6,7 +6,6 @@ import static org.quorate.codec.Json.texts;
 
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Expression;
 import org.quorate.model.Expression.Comparison;
 import org.quorate.model.Expression.Junction;
@@ -14,6 +13,7 @@ import org.quorate.model.Expression.ValueType;
 import org.quorate.model.NvSet;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.text.EnumWords;
 
 /** Encodes name-value sets and their rules. */
 final class NvSetJson {

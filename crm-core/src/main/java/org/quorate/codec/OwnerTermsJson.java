@@ -3,7 +3,7 @@ package org.quorate.codec;
 import static org.quorate.codec.Json.object;
 
 import java.time.Duration;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Guard;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.Terms;

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.decision.Sentences;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.policy.Plan;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;

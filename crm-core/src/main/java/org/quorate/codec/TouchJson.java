@@ -3,7 +3,7 @@ package org.quorate.codec;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Link;
 import org.quorate.membership.NodeName;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.status.Lapse;
 import org.quorate.status.Touch;
 

@@ -1,6 +1,6 @@
 package org.quorate.codec;
 
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.WhatIf;
 

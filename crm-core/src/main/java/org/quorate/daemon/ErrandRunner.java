@@ -15,7 +15,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.ErrandTaker;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

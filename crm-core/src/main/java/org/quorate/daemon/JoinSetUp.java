@@ -16,7 +16,7 @@ import org.quorate.codec.SettingValue;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * {@code quorated setup --join}: makes the keys, certificate, voter identity and settings for one more node

@@ -13,7 +13,7 @@ import org.quorate.daemon.settings.SettingsFile;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.VoterMarker;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Implements {@code quorated rejoin} for a node whose data folder is lost or damaged. It moves the folder

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * {@code quorated setup}: makes keys, certificates, voter identities and settings for every node of a new

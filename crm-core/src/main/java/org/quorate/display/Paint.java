@@ -1,6 +1,6 @@
 package org.quorate.display;
 
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** Colours text by meaning, if the screen supports colours. */
 public record Paint(boolean isOn) {

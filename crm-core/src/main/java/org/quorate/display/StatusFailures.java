@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import org.quorate.agent.ExitCode;
 import org.quorate.display.Paint.Tone;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
 import org.quorate.status.ResourceLine;
@@ -83,7 +83,7 @@ public record StatusFailures(StatusPage page, Paint paint) {
             return underscore < 0 ? key : key.substring(0, underscore);
         }
         try {
-            return key.substring(0, underscore) + " every " + org.quorate.model.Durations.text(
+            return key.substring(0, underscore) + " every " + org.quorate.model.text.Durations.text(
                     java.time.Duration.ofMillis(Long.parseLong(key.substring(underscore + 1))));
         } catch (NumberFormatException e) {
             return key;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.Outlook;

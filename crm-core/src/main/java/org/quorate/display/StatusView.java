@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.quorate.display.Paint.Tone;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;

@@ -54,7 +54,7 @@ public record PlanGraph(List<Box> boxes, List<Edge> edges) {
             text.append(' ').append(what.resource());
         }
         if (what.intervalMs() > 0) {
-            text.append(" every ").append(org.quorate.model.Durations.text(
+            text.append(" every ").append(org.quorate.model.text.Durations.text(
                     java.time.Duration.ofMillis(what.intervalMs())));
         }
         return what.node().isEmpty() ? text.toString() : text + "\n" + what.node();

@@ -27,7 +27,7 @@ import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.systemd.SystemdUnits;
 import org.quorate.executor.tracking.ResourceCgroups;
 import org.quorate.executor.tracking.ResourceTraces;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * Runs local agents interactively, as the daemon would but without one. They run in a temporary folder, where

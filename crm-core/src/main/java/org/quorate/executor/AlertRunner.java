@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.model.Alert;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

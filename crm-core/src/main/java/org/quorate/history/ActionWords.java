@@ -1,7 +1,7 @@
 package org.quorate.history;
 
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
 import org.quorate.state.Command;
 import org.quorate.state.Work;

@@ -2,7 +2,7 @@ package org.quorate.history;
 
 import java.time.Instant;
 import java.util.Set;
-import org.quorate.model.Instants;
+import org.quorate.model.text.Instants;
 
 /**
  * Selects events. An empty set or transition 0 matches all. A gap matches any resource, node and kind,

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.quorate.state.Frozen;
 
 /**

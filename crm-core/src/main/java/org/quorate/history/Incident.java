@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * A failure and the events of its recovery.

@@ -6,8 +6,8 @@ import java.util.List;
 import org.quorate.agent.ExitCode;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.OpRecord;
 
 /** Says what an operator can change so that an incident does not recur, or ends sooner. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Times how soon the first operation begins after a node is declared lost. Not thread-safe. */
 public final class LossReactions {

@@ -9,16 +9,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.PutForeign;
-import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.Extras;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.PutForeign;
+import org.quorate.model.edit.ConfigurationEdit.PutResource;
 
 /** Handles statements that change an object from an earlier statement or from the configuration. */
 final class Additions {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.model.AgentName;
-import org.quorate.model.Suggestion;
-import org.quorate.model.UnusableAgents;
+import org.quorate.model.text.Suggestion;
+import org.quorate.model.validation.UnusableAgents;
 
 /**
  * Resolves an agent name such as {@code IPaddr2}, {@code systemd:nginx} or {@code ocf:quorate:IPaddr}. A bare

@@ -16,7 +16,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Part;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code bundle ID docker|podman|rkt NAME=VALUE ... [network ... {port-mapping ...}]

@@ -13,12 +13,12 @@ import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Symmetry;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Extras;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Suggestion;
 
 /** Reads colocation, order and ticket constraints. Locations are passed to {@link LocationParser}. */
 final class ConstraintParser {

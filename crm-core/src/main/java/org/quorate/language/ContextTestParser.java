@@ -13,8 +13,8 @@ import org.quorate.cib.Element;
 import org.quorate.model.Expression.Bounds;
 import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
-import org.quorate.model.Instants;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Instants;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads a rule's date, agent and operation expressions: {@code date lt|gt DATE}, {@code date in start=DATE

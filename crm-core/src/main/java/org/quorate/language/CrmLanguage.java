@@ -11,10 +11,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
 import org.quorate.model.Layout;
-import org.quorate.model.Layouts;
 import org.quorate.model.Limits;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
@@ -22,7 +20,9 @@ import org.quorate.model.OpaqueElement;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Layouts;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Parses the crm configure language into edits. It reports every problem with its line and column.

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Walks the words of one statement and collects its problems. */
 final class Cursor {

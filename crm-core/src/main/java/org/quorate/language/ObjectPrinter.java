@@ -16,16 +16,16 @@ import org.quorate.cib.Spellings;
 import org.quorate.language.Printer.Arrangement;
 import org.quorate.language.Printer.Entry;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Constraint;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
-import org.quorate.model.Layouts;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Part;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.model.edit.Layouts;
 
 /** Prints single objects. It parses its own output, and falls back to XML if the meaning differs. */
 final class ObjectPrinter {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
-import org.quorate.model.OptionSets;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.OptionSets;
 
 /**
  * The result of parsing a text in the crm language.

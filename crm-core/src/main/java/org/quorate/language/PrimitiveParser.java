@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.language.CrmLanguage.Source;
 import org.quorate.model.AgentName;
-import org.quorate.model.Durations;
 import org.quorate.model.Extras;
 import org.quorate.model.Fall;
 import org.quorate.model.Layout;
@@ -24,7 +23,8 @@ import org.quorate.model.Part;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code primitive ID AGENT [[params] ...] {params|meta|utilization|op ...}}. {@code @TEMPLATE} can

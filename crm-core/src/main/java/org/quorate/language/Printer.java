@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Constraint;
-import org.quorate.model.OptionSets;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.model.edit.OptionSets;
 
 /**
  * Prints the configuration in crmsh's form: a head line, then each child on a continuation line.

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
-import org.quorate.model.EnumWords;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
 import org.quorate.model.Limits;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code rule [$id=ID] [SCORE:] EXPRESSION}. An expression consists of tests joined by {@code and} or

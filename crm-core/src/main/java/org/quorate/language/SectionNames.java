@@ -1,6 +1,6 @@
 package org.quorate.language;
 
-import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /** The keywords of the option sections. */
 public final class SectionNames {

@@ -7,12 +7,12 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.cib.Spellings;
 import org.quorate.model.Extras;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code [$id=ID] [SCORE:] {rule ...} {NAME[=VALUE]}} up to the next keyword. {@code $id-ref=ID}

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
 import org.quorate.model.ResourceSet;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads resource sets: {@code a b ( c d ) [ e f ]}. Round brackets mean sequential=false. Square brackets

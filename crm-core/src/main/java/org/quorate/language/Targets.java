@@ -10,14 +10,14 @@ import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.IdRefs;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.PutConstraint;
-import org.quorate.model.ConfigurationEdit.PutResource;
-import org.quorate.model.ConfigurationEdit.SetValues;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
-import org.quorate.model.OptionSets;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.PutConstraint;
+import org.quorate.model.edit.ConfigurationEdit.PutResource;
+import org.quorate.model.edit.ConfigurationEdit.SetValues;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.OptionSets;
+import org.quorate.model.validation.Validation;
 
 /** Completes edits whose target depends on the rest of the configuration. */
 final class Targets {

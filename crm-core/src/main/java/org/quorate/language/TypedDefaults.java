@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Role;
+import org.quorate.model.text.Durations;
 
 /**
  * The defaults that crmsh adds to typed commands, but not to files. A bare interval or timeout gets an

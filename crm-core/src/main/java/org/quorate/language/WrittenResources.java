@@ -7,7 +7,7 @@ import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
 import org.quorate.model.Role;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code RESOURCE[:ROLE]} and {@code RESOURCE[:ACTION]} in a constraint.

@@ -8,8 +8,8 @@ import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /** Reads {@code xml <ELEMENT ...>}: an object, or a section of the CIB, as Pacemaker writes it. */
 final class XmlStatement {

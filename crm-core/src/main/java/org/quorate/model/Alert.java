@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.model.text.Durations;
 
 /**
  * An alert agent with one of its recipients (Pacemaker Explained, "Alerts").

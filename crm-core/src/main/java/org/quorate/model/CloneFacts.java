@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.model.text.LeadingNumber;
 
 /**
  * The clone variables that the agent of an instance gets with every action, including monitors and probes.

@@ -10,6 +10,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.quorate.model.text.Printable;
 
 /**
  * How a part of the configuration was written. A layout decides how the part is printed and saved. It never

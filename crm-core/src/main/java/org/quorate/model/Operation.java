@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.model.text.Durations;
 
 /**
  * A configured operation of a primitive.

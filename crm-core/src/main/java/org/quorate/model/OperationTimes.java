@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Instants;
 
 /**
  * The timing attributes of an operation: {@code start-delay} and {@code interval-origin}.

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /** Which values an option takes. */
 public sealed interface OptionKind {

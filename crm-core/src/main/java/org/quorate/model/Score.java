@@ -3,6 +3,8 @@ package org.quorate.model;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.model.text.LeadingNumber;
+import org.quorate.model.text.Numbers;
 
 /**
  * The preference for a placement, from -INFINITY (never) to INFINITY (always). INFINITY is 1,000,000.

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.state.Attributes;
 import org.quorate.state.Command;

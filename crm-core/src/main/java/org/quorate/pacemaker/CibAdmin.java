@@ -93,7 +93,7 @@ final class CibAdmin {
         var name = given.text("scope").orElse("cib");
         if (!name.equals("cib") && !SECTIONS.contains(name)) {
             throw new Refused(CrmExit.USAGE, "there is no section '" + name + "'"
-                    + org.quorate.model.Suggestion.hint(name, SECTIONS));
+                    + org.quorate.model.text.Suggestion.hint(name, SECTIONS));
         }
         return Tree.find(root, element -> element.is(name)).orElseThrow(
                 () -> new Refused(CrmExit.NO_SUCH, "there is no section " + name + " in it"));

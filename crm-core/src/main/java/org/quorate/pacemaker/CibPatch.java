@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
-import org.quorate.model.LeadingNumber;
+import org.quorate.model.text.LeadingNumber;
 
 /**
  * Creates and applies CIB patches in Pacemaker's format 2. Only the configurations are compared, object by

@@ -8,11 +8,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
-import org.quorate.model.Difference;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.model.edit.Difference;
 import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.pacemaker.ToolOptions.Value;
 

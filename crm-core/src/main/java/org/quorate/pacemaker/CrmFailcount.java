@@ -1,6 +1,6 @@
 package org.quorate.pacemaker;
 
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_failcount}: how often a resource has failed on a node. */

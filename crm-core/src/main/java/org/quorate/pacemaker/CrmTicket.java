@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.cib.ElementText;
 import org.quorate.cib.TicketCib;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.OptionKind;
-import org.quorate.model.Tickets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Tickets;
 import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_ticket}: the tickets of this site. Booth uses it to grant and revoke them. */

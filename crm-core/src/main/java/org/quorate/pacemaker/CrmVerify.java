@@ -1,7 +1,7 @@
 package org.quorate.pacemaker;
 
 import org.quorate.cib.ConfigurationReader;
-import org.quorate.model.Validation;
+import org.quorate.model.validation.Validation;
 import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_verify}: checks a configuration by Quorate's rules. */

@@ -1,7 +1,7 @@
 package org.quorate.pacemaker;
 
-import java.time.ZoneId;
 import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.cib.Cib;
@@ -9,8 +9,8 @@ import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.model.Configuration;
-import org.quorate.model.Difference;
-import org.quorate.model.LeadingNumber;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.text.LeadingNumber;
 
 /** Gives a command the contents of the caller's files. */
 record Files(Invocation call, LocalCluster cluster, Surroundings around) {

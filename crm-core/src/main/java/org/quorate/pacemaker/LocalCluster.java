@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Numbers;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Numbers;
+import org.quorate.model.text.Suggestion;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 

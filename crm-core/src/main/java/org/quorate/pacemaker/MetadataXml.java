@@ -10,10 +10,10 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
 import org.quorate.model.AgentName;
-import org.quorate.model.EnumWords;
-import org.quorate.model.Option;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
+import org.quorate.model.options.Option;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.EnumWords;
 import org.quorate.pacemaker.ToolOptions.Given;
 
 /** Writes metadata in the form of OCF 1.0: an agent's, or the options that Pacemaker's daemons list. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.quorate.pacemaker.MonitorView.Style;
 import org.quorate.policy.cluster.HistoryEntry;
 

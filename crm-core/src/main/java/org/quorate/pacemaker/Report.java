@@ -1,8 +1,5 @@
 package org.quorate.pacemaker;
 
-import org.quorate.model.ResourceId;
-import org.quorate.status.ResourceLine;
-import org.quorate.status.Places;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -16,9 +13,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.quorate.cib.Cib;
+import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Location;
@@ -27,6 +25,8 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.Constraints;
+import org.quorate.status.Places;
+import org.quorate.status.ResourceLine;
 
 /** What runs where, as Pacemaker reads it from a CIB. */
 record Report(Cluster cluster) {

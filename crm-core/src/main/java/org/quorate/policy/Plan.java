@@ -3,7 +3,7 @@ package org.quorate.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 import org.quorate.state.Reason;
 
 /**

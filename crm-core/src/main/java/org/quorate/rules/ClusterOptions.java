@@ -3,9 +3,9 @@ package org.quorate.rules;
 import java.time.Duration;
 import java.util.Optional;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
-import org.quorate.model.QuorumLoss;
 import org.quorate.model.Score;
+import org.quorate.model.options.QuorumLoss;
+import org.quorate.model.text.Durations;
 
 /** The cluster options that control placement and recovery, with Pacemaker's names, aliases and defaults. */
 public record ClusterOptions(Membership membership, Fencing fencing, StartFailure startFailure,

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
@@ -20,6 +19,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.Resource.Group;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
 
 /**
  * Resolves the attributes of a resource from defaults, parents and sets with rules. The precedence is

@@ -2,8 +2,8 @@ package org.quorate.rules;
 
 import java.time.Duration;
 import java.util.Optional;
-import org.quorate.model.Durations;
 import org.quorate.model.Expression;
+import org.quorate.model.text.Durations;
 
 /** The facts that a rule can test: node attributes, and the resource or operation that a set applies to. */
 @FunctionalInterface

@@ -3,10 +3,10 @@ package org.quorate.rules;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.quorate.model.Durations;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.model.text.Durations;
 
 /**
  * The meta-attributes of a resource as typed values. The defaults are Pacemaker's, except that

@@ -12,9 +12,9 @@ import org.quorate.model.Expression.Comparison;
 import org.quorate.model.Expression.Defined;
 import org.quorate.model.Expression.NotDefined;
 import org.quorate.model.Expression.ValueType;
-import org.quorate.model.LeadingNumber;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.text.LeadingNumber;
 
 /** Evaluates rules and their scores, for a node and an instant. */
 public final class Rules {

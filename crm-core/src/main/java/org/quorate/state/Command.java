@@ -9,8 +9,8 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.Objection;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ConfigurationChange.Origin;
 
 /** An entry of the log. It carries the proposer's time, because {@link Apply} never reads a clock. */

@@ -2,7 +2,7 @@ package org.quorate.state;
 
 import java.time.Instant;
 import java.util.List;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** One committed configuration change, with its origin, time, message and edits. */
 public record ConfigurationChange(long version, Instant at, Origin origin, String message,

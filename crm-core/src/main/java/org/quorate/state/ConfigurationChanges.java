@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.model.CloneFacts;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
-import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.Layouts;
+import org.quorate.model.validation.Validation;
 
 /** Applies a configuration change completely if it is valid, and otherwise not at all. */
 final class ConfigurationChanges {

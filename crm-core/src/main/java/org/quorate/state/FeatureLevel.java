@@ -5,9 +5,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.FirstLevel;
 import org.quorate.model.Instances;
 import org.quorate.model.SealedValues;
+import org.quorate.model.validation.FirstLevel;
 
 /**
  * The feature level of a cluster is the lowest that its nodes report when they join. A feature of a higher

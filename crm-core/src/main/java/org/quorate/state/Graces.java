@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-import static org.quorate.model.Durations.longer;
+import static org.quorate.model.text.Durations.longer;
 
 import java.time.Duration;
 import java.util.List;
@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
 import org.quorate.model.NvSet;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Durations;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Work.Run;
 

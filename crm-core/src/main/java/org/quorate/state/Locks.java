@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Durations;
 
 /**
  * Implements {@code shutdown-lock}: the resources of a cleanly shut down node wait for it. Clones and fence

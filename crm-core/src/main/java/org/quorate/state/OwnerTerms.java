@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-import static org.quorate.model.Durations.longer;
+import static org.quorate.model.text.Durations.longer;
 
 import java.time.Duration;
 import java.util.Optional;

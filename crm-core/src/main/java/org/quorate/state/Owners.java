@@ -10,8 +10,8 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Work.Run;
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.DataPosition;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 import org.quorate.state.NodeStatus.Presence;
 
 /** Applies membership changes: a node joins, leaves, or is lost, fenced or confirmed dead. */

@@ -1,7 +1,7 @@
 package org.quorate.state;
 
 import java.util.Map;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 
 /**
  * The reason for a decision: a kind and its facts, such as {@code node}, {@code resource}, {@code constraint}

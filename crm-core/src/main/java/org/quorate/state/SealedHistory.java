@@ -4,14 +4,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
 import org.quorate.model.Parameter;
 import org.quorate.model.Resource;
 import org.quorate.model.SealedValues;
 import org.quorate.model.SealedValues.Place;
 import org.quorate.model.Secrets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 
 /** Replaces the clear text of newly sealed values in the configuration history with the sealed text. */
 final class SealedHistory {

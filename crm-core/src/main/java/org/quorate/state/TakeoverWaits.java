@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-import static org.quorate.model.Durations.longer;
+import static org.quorate.model.text.Durations.longer;
 
 import java.time.Duration;
 import java.util.List;
@@ -9,10 +9,10 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.model.Claim;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.QuorumLoss;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.options.QuorumLoss;
 import org.quorate.state.Work.Run;
 
 /** Computes how long a takeover must wait for a possible owner (docs/design/leases.md). */

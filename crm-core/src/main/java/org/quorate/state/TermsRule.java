@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-import static org.quorate.model.Durations.longer;
+import static org.quorate.model.text.Durations.longer;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,11 +10,11 @@ import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.model.Claim;
-import org.quorate.model.Durations;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.QuorumLoss;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.options.QuorumLoss;
+import org.quorate.model.text.Durations;
 import org.quorate.rules.BooleanWords;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.FabricFencing;

@@ -2,7 +2,7 @@ package org.quorate.state;
 
 import java.util.List;
 import org.quorate.membership.NodeName;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 
 /**
  * One voter: a node or the arbiter, with one replica of the log.

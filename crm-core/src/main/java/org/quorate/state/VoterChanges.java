@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Applies changes to the voter list (docs/design/membership.md). The list changes by one voter, and only

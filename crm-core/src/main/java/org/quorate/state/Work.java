@@ -9,7 +9,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 
 /** The work of an action: a resource operation, a cancellation or a fencing. */
 public sealed interface Work {

@@ -3,7 +3,7 @@ package org.quorate.status;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.NodeStatus;
 
 /**

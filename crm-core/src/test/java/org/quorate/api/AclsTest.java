@@ -12,10 +12,10 @@ import org.quorate.api.control.AgentXml;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 import org.quorate.state.Access.Right;
 import org.quorate.state.Story;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.CibXml;
-import org.quorate.model.Validation;
+import org.quorate.model.validation.Validation;
 
 class OptionNamesTest {
 

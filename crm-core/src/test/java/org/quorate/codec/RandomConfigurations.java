@@ -9,16 +9,14 @@ import java.util.random.RandomGenerator;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit.Section;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Container;
 import org.quorate.model.Expression;
 import org.quorate.model.Extras;
 import org.quorate.model.FencingLevel;
-import org.quorate.model.OpaqueElement;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -26,6 +24,9 @@ import org.quorate.model.ResourceSet;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+
 /** Generates random configurations. They use few names, so that references often match. */
 final class RandomConfigurations {
 

@@ -1,6 +1,5 @@
 package org.quorate.codec;
 
-import org.quorate.state.Access;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,11 +14,12 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lineage;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.state.Access;
 import org.quorate.state.Action;
 import org.quorate.state.ActionId;
 import org.quorate.state.Activity;

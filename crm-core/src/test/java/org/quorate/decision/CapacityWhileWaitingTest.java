@@ -6,23 +6,23 @@ import static org.quorate.decision.LiveStory.prefers;
 import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.r;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Extras;
-import org.quorate.model.NodeEntry;
-import org.quorate.model.NvSet;
-import org.quorate.model.Resource;
-import org.quorate.state.Activity;
-import org.quorate.state.Command;
-import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.model.Extras;
+import org.quorate.model.NodeEntry;
+import org.quorate.model.NvSet;
+import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.state.Activity;
+import org.quorate.state.Command;
+import org.quorate.state.Story;
+import org.quorate.state.Work.Run;
 
 /** A node's capacity holds in whatever order probes, starts and stops end. */
 class CapacityWhileWaitingTest {

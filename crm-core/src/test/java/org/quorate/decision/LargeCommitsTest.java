@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.r;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.Urgency;
 import org.quorate.decision.ordering.Portion;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.Work.Run;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.IntStream;
 
 /** A start or recovery waits only for what it depends on, however much else was committed. */
 class LargeCommitsTest {

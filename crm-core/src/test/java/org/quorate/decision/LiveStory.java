@@ -1,19 +1,7 @@
 package org.quorate.decision;
 
-import org.quorate.model.Score;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Constraint;
-import org.quorate.model.Resource;
-import org.quorate.state.Action;
-import org.quorate.state.Command;
-import org.quorate.state.OpRecord;
-import org.quorate.state.Outcome;
-import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
-import org.quorate.transition.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +11,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.model.Constraint;
+import org.quorate.model.Resource;
+import org.quorate.model.Score;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.state.Action;
+import org.quorate.state.Command;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Outcome;
+import org.quorate.state.Story;
+import org.quorate.state.Work.Run;
+import org.quorate.state.Work.Task;
+import org.quorate.transition.Readiness;
 
 /** Three nodes whose DC decides after every event. The test chooses which action ends next. */
 final class LiveStory {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.ActionWords;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 

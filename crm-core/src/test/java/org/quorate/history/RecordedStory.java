@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ActionId;
 import org.quorate.state.Apply;
 import org.quorate.state.Command;

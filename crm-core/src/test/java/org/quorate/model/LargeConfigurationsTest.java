@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.r;
 
 import com.sun.management.ThreadMXBean;
-import org.junit.jupiter.api.Test;
-import org.quorate.state.Outcome;
-import org.quorate.state.Story;
 import java.lang.management.ManagementFactory;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.state.Outcome;
+import org.quorate.state.Story;
 
 /** The work of a commit grows with its size, not with the square. Allocated bytes stand for work. */
 class LargeConfigurationsTest {

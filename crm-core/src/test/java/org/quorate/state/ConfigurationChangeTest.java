@@ -13,9 +13,9 @@ import static org.quorate.state.Story.stop;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.PutResource;
 import org.quorate.model.Parameter;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.PutResource;
 
 /** A configuration change is applied completely if it is valid, and otherwise not at all. */
 class ConfigurationChangeTest {

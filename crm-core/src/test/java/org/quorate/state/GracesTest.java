@@ -20,12 +20,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.decision.Scheduler;
 import org.quorate.model.AgentName;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** The terms of owners in a cluster with graces, and what the DC does within a grace. */
 class GracesTest {

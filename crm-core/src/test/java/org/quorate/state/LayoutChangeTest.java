@@ -9,10 +9,10 @@ import org.quorate.codec.CommandCodec;
 import org.quorate.codec.StateCodec;
 import org.quorate.decision.situation.DefinitionDigests;
 import org.quorate.decision.situation.Situation;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Layouts;
 
 /** Order and comments in the replicated state. */
 class LayoutChangeTest {

@@ -17,7 +17,7 @@ import static org.quorate.state.Story.stop;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Incarnation;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /**
  * The takeover wait when the configuration changes while a resource runs. A node that is cut off follows the

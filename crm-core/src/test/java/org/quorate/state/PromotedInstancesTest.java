@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Role;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Work.Task;
 
 /** A globally unique clone with at most one promoted instance. */

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.quorate.decision.Scheduler;
 import org.quorate.membership.Incarnation;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** Random commands from a seed, valid and invalid. They use few names, so that they interact. */
 public final class RandomCommands {

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.NodeStatus.Kind;
 
 /** The voter list changes by one voter at a time, and only after the last change has settled. */

@@ -11,11 +11,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.Difference;
-import org.quorate.model.EditResult;
-import org.quorate.model.Layouts;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.Layouts;
 
 class RoundTripPropertyTest {
 

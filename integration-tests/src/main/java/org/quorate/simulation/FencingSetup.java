@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /**
  * The fencing set-up of a cluster.

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.NvSet;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /**
  * What decides the terms in a cluster, besides its {@link FencingSetup}.

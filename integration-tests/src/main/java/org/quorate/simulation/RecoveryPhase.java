@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 

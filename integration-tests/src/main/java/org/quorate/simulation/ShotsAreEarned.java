@@ -2,7 +2,7 @@ package org.quorate.simulation;
 
 import java.util.List;
 import org.quorate.model.Configuration;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.state.Owners;
 import org.quorate.state.PossibleOwner;
 

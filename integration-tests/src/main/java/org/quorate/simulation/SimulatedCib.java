@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
 import org.quorate.model.Claim;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Extras;
 import org.quorate.model.NvSet;
@@ -16,6 +15,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /**
  * The configuration of a simulated cluster. Resources named {@code ip...} and fence devices

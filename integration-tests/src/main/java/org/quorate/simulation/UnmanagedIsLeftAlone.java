@@ -2,8 +2,8 @@ package org.quorate.simulation;
 
 import java.util.EnumSet;
 import java.util.Set;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.state.Work;
 
 /**

@@ -16,7 +16,7 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 import org.quorate.membership.Timings;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Three nodes with a web server and its address, on a machine kept busy by {@link #BUSY} processes. */
 final class Calm implements AutoCloseable {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * Runs {@code ./verify --calm} for 30 s, or for {@code -Dcalm.length}. It asserts no timings. No daemon

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.codec.JsonAt;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** One daemon's timing metrics ({@code GET /v1/metrics}), in milliseconds. */
 record Sample(String priority, long heartbeatLate, long loopLate, long leaseLeft, long guardLeft, long gap,

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabNode;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Compares the plan of a commit with what a real cluster then does. {@link OperatorIT} covers a move. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -12,7 +12,7 @@ import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** For how much of an outage an agent was at work, by Quorate's history. Monitors do not count. */
 public final class AgentTime {

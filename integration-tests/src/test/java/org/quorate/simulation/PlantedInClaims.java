@@ -8,7 +8,7 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.Action;

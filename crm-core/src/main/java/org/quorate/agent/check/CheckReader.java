@@ -16,9 +16,9 @@ import org.quorate.agent.check.CheckSettings.Beginning;
 import org.quorate.agent.check.Subject.Range;
 import org.quorate.agent.check.Subject.RecordType;
 import org.quorate.membership.HostPort;
-import org.quorate.model.Durations;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /** Parses the parameters of a check and collects all problems. */
 final class CheckReader {

@@ -2,7 +2,7 @@ package org.quorate.agent.check;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * The state of a check. The first attempt sets it. Then the check fails after {@code fall} consecutive

@@ -10,8 +10,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.model.Durations;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /** A request from an authorised caller. */
 public record Call(Caller caller, HttpRequest request) {

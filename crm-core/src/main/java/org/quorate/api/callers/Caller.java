@@ -3,7 +3,7 @@ package org.quorate.api.callers;
 import org.quorate.access.Rights;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access.Right;
 
 /**

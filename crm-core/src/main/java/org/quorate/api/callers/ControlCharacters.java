@@ -8,8 +8,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.model.Configuration;
-import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Printable;
 
 /**
  * Finds control characters in a configuration. They could control a reader's terminal, and XML cannot hold

@@ -13,8 +13,8 @@ import org.quorate.codec.Json;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Limits;
-import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Printable;
 import org.quorate.state.ClusterState;
 
 /** Finds input that exceeds the {@link Limits}. */

@@ -4,7 +4,7 @@ import java.util.List;
 import org.quorate.codec.CodecException;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** A cluster condition that a caller can wait for. */
 public sealed interface Condition {

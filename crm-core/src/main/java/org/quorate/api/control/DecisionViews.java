@@ -20,10 +20,10 @@ import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.decision.plan.FirstChecks;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Printable;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.model.text.Printable;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Reason;
 

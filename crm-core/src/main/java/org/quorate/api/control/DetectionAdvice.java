@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.quorate.membership.Hiccups;
 import org.quorate.membership.Timings;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Advises a {@code failure-detection} that suits the hiccups which a node has seen. */
 public final class DetectionAdvice {

@@ -10,8 +10,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.Json;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 import org.quorate.status.GuardianTiming;
 
 /** The daemon's timing figures as JSON, and advice on how to improve them. */

@@ -14,7 +14,7 @@ import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.CodecException;
 import org.quorate.membership.HostPort;
-import org.quorate.model.IpAddress;
+import org.quorate.model.text.IpAddress;
 import org.quorate.state.Command;
 import org.quorate.state.FeatureLevel;
 import org.quorate.state.Voter;

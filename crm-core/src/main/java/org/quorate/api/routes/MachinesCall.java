@@ -11,8 +11,8 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Printable;
 import org.quorate.state.FeatureLevel;
 
 /** Asks every member for the problems of its machine. */

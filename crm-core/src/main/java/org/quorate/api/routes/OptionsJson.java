@@ -2,8 +2,8 @@ package org.quorate.api.routes;
 
 import org.quorate.api.http.Reply;
 import org.quorate.codec.Json;
-import org.quorate.model.Option;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.Option;
+import org.quorate.model.options.OptionCatalog;
 
 /** Lists the known options, for completion and help. */
 final class OptionsJson {

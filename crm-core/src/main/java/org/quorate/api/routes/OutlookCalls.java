@@ -15,7 +15,7 @@ import org.quorate.codec.OutlookJson;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Survival;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.ClusterState;
 import org.quorate.status.Assessment;
 

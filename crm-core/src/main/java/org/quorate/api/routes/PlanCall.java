@@ -13,10 +13,10 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.rehearsal.Forecast;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.Durations;
-import org.quorate.model.EditResult;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.text.Durations;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 

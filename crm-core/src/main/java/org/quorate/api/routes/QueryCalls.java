@@ -25,7 +25,7 @@ import org.quorate.drawing.PlanGraph;
 import org.quorate.drawing.Sketch;
 import org.quorate.history.ActionWords;
 import org.quorate.model.AgentName;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.Owners;
 

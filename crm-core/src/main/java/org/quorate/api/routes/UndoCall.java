@@ -7,8 +7,8 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.Reversal;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Difference;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Difference;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.VersionedConfiguration;
 

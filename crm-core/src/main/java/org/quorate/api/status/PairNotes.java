@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.NoQuorumView;
 import org.quorate.membership.NodeName;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Graces;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Pairs;

@@ -24,7 +24,7 @@ import org.quorate.membership.HostPort;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.DurableFile;
 import org.quorate.membership.setup.Pem;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * {@code quorated enrol}, which {@code crm cluster join --token} and {@code change-node} run: makes this

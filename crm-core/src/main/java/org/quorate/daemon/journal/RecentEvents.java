@@ -1,15 +1,15 @@
 package org.quorate.daemon.journal;
 
-import java.util.concurrent.ConcurrentHashMap;
-import org.quorate.history.Failovers;
-import org.quorate.history.HistoryEvent;
-import org.quorate.history.ActionWords;
-import org.quorate.history.LossReactions;
-import org.quorate.model.Durations;
-import org.quorate.state.Work;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.history.ActionWords;
+import org.quorate.history.Failovers;
+import org.quorate.history.HistoryEvent;
+import org.quorate.history.LossReactions;
+import org.quorate.model.text.Durations;
+import org.quorate.state.Work;
 
 /**
  * What the newest events say: how long each action took when it last succeeded, and the failovers.

@@ -11,8 +11,8 @@ import org.quorate.codec.HistoryJson;
 import org.quorate.history.ChangedObjects;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.VersionedConfiguration;
 

@@ -13,7 +13,7 @@ import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * The daemon's log file. Writers never wait for the disk, because a separate thread writes it. Lines also go

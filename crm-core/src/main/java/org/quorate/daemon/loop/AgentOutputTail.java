@@ -7,8 +7,8 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Configuration;
-import org.quorate.model.Printable;
 import org.quorate.model.Secrets;
+import org.quorate.model.text.Printable;
 
 /** Extracts the last output of a failed agent, for the log file and the history. */
 final class AgentOutputTail {

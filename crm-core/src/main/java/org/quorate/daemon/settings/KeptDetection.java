@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import org.quorate.membership.Timings;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

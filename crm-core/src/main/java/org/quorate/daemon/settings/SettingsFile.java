@@ -25,7 +25,7 @@ import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.Security;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Reads {@code quorated.conf}: lines {@code key = value}, {@code #} begins a comment, paths are relative to

@@ -14,15 +14,15 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Kind;
 import org.quorate.model.Constraint.Order;
 import org.quorate.model.Constraint.ResourceAction;
-import org.quorate.model.EnumWords;
-import org.quorate.model.Layouts;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.Layouts;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.validation.Validation;
 import org.quorate.state.FeatureLevel;
 
 /**

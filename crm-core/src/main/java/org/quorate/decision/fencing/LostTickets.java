@@ -2,16 +2,16 @@ package org.quorate.decision.fencing;
 
 import java.util.List;
 import java.util.SortedMap;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Constraint.Subject;
 import org.quorate.model.Constraint.Ticket;
 import org.quorate.model.OptionKind;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.model.Tickets;
+import org.quorate.model.edit.Tickets;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Reason;
 
 /** Handles {@code loss-policy=fence}: when a ticket is lost, the nodes that run its resources are fenced. */

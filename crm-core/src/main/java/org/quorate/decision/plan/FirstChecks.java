@@ -1,21 +1,5 @@
 package org.quorate.decision.plan;
 
-import org.quorate.decision.actions.Draft;
-import org.quorate.decision.actions.Drafts;
-import org.quorate.decision.situation.Availability;
-import org.quorate.decision.situation.NodeView;
-import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
-import org.quorate.membership.NodeName;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
-import org.quorate.state.Attributes;
-import org.quorate.state.ClusterState;
-import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +9,22 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.actions.Drafts;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.state.Attributes;
+import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Reason;
+import org.quorate.state.Work.Run;
 
 /** Finds the node attributes that decide a placement and are about to get their first value on a node. */
 public final class FirstChecks {

@@ -1,12 +1,11 @@
 package org.quorate.decision.plan;
 
-import java.util.Set;
-import java.util.HashSet;
 import java.util.Collection;
-import org.quorate.model.OptionCatalog;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -19,6 +18,7 @@ import org.quorate.model.Constraint.OrderOfSets;
 import org.quorate.model.Constraint.Ticket;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
 
 /** The sets of primitives that are linked by constraints, groups or clones, directly or indirectly. */
 final class LinkedResources {

@@ -1,20 +1,20 @@
 package org.quorate.decision.plan;
 
-import org.quorate.decision.plan.Planner.Round;
-import org.quorate.decision.plan.PrematureStarts.Wait;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.ResourceId;
-import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.state.Claims;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.decision.plan.Planner.Round;
+import org.quorate.decision.plan.PrematureStarts.Wait;
+import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.policy.cluster.Primitive;
+import org.quorate.policy.cluster.ScheduledResource;
+import org.quorate.state.Claims;
+import org.quorate.state.Reason;
+import org.quorate.state.Work.Run;
 
 /**
  * Finds the starts that need the capacity of a frozen resource. Policy gives capacity away by priority, and

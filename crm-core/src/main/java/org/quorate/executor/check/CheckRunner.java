@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Runs check attempts, each on its own thread and with a timeout. Thread-safe. */
 public final class CheckRunner {

@@ -16,8 +16,8 @@ import org.quorate.executor.launch.AgentProcess.End;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.executor.launch.InstalledAgents;
 import org.quorate.model.AgentName;
-import org.quorate.model.Printable;
 import org.quorate.model.Secrets;
+import org.quorate.model.text.Printable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.quorate.agent.FenceCall;
 import org.quorate.agent.FenceDevice;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** The times and counts that a fence device's {@code pcmk_*} parameters set (pacemaker-fenced(7)). */
 final class FenceTimes {

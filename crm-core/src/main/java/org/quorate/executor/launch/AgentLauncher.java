@@ -22,7 +22,7 @@ import org.quorate.executor.folders.OutputFolder;
 import org.quorate.executor.linux.NodeAddress;
 import org.quorate.executor.tracking.ResourceCgroups;
 import org.quorate.model.AgentName;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Runs an agent and blocks until it ends. */
 public final class AgentLauncher {

@@ -21,8 +21,8 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.executor.launch.AgentLauncher.Ended;
 import org.quorate.executor.launch.AgentProcess.End;
 import org.quorate.model.AgentName;
-import org.quorate.model.Suggestion;
-import org.quorate.model.UnusableAgents;
+import org.quorate.model.text.Suggestion;
+import org.quorate.model.validation.UnusableAgents;
 
 /** The agents found in this node's folders. Metadata is asked for again when the agent's file has changed. */
 public final class InstalledAgents implements AgentCatalog {

@@ -24,7 +24,7 @@ import org.quorate.executor.folders.OutputFolder;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.executor.tracking.ResourceCgroups;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /**
  * Runs one action of a check when its agent is called as a program. It uses the same code and state file as

@@ -16,7 +16,7 @@ import org.quorate.agent.check.Subject.Script;
 import org.quorate.executor.launch.AgentEnvironment;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentRun;
-import org.quorate.model.ShellWord;
+import org.quorate.model.text.ShellWord;
 
 /** Runs the scripts of checks like agents: in their own session, killed on timeout, with limited output. */
 public record ScriptChecks(AgentLauncher launcher) implements LocalChecks.Commands {

@@ -16,8 +16,8 @@ import org.quorate.agent.Objection;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentRun;
-import org.quorate.model.Durations;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Printable;
 
 /** Validates resources with this node's agents, without starting them. Thread-safe. */
 public final class Validations {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 import org.quorate.state.Reason;
 
 /** A possible action: an operation of an agent, an action on a node, or a pseudo action. */

@@ -2,7 +2,7 @@ package org.quorate.policy.cluster;
 
 import java.time.Instant;
 import org.quorate.cib.Element;
-import org.quorate.model.Numbers;
+import org.quorate.model.text.Numbers;
 
 /**
  * One recorded operation ({@code lrm_rsc_op}).

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
-import org.quorate.model.Numbers;
 import org.quorate.model.Score;
+import org.quorate.model.text.Numbers;
 
 /**
  * A resource in the working set: a primitive, or a collective (group, clone or bundle). Resources are equal

@@ -2,10 +2,10 @@ package org.quorate.policy.fencing;
 
 import java.time.Duration;
 import java.util.List;
-import org.quorate.model.Durations;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.GraphAction;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.faults.FenceActions;

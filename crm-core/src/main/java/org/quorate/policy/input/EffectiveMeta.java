@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.cib.Element;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.ScheduledResource;
 

@@ -3,7 +3,7 @@ package org.quorate.policy.input;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.cib.Cib;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.rules.BooleanWords;

@@ -14,9 +14,9 @@ import org.quorate.model.Expression.Comparison;
 import org.quorate.model.Expression.DateUnit;
 import org.quorate.model.Expression.Junction;
 import org.quorate.model.Expression.ValueType;
-import org.quorate.model.Instants;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.text.Instants;
 
 /**
  * Reads {@code <rule>} elements.

@@ -1,6 +1,6 @@
 package org.quorate.policy.input;
 
-import org.quorate.model.LeadingNumber;
+import org.quorate.model.text.LeadingNumber;
 
 /** Parses utilization values. */
 public final class Utilization {

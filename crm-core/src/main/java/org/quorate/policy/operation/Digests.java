@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.quorate.cib.Element;
-import org.quorate.model.Numbers;
+import org.quorate.model.text.Numbers;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;

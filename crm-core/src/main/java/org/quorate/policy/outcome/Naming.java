@@ -2,7 +2,7 @@ package org.quorate.policy.outcome;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.quorate.model.TextMap;
+import org.quorate.model.text.TextMap;
 import org.quorate.policy.Plan;
 import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ScheduledResource;

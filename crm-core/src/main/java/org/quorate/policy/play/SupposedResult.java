@@ -3,7 +3,7 @@ package org.quorate.policy.play;
 import java.time.Duration;
 import java.time.Instant;
 import org.quorate.cib.Cib;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Primitive;

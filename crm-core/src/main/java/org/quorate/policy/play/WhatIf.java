@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
-import org.quorate.model.EnumWords;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Suggestion;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 

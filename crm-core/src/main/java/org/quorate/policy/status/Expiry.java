@@ -3,12 +3,10 @@ package org.quorate.policy.status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.actions.CleanUps;
-import org.quorate.policy.operation.Digests;
-import org.quorate.policy.operation.OperationSettings;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
@@ -17,6 +15,8 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.faults.FenceActions;
+import org.quorate.policy.operation.Digests;
+import org.quorate.policy.operation.OperationSettings;
 import org.quorate.state.Reason;
 
 /** Finds failures that no longer count, because failure-timeout has passed or the parameters have changed. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.cib.Element;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Node.Flag;

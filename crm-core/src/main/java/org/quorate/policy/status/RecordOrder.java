@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.cib.Element;
-import org.quorate.model.Numbers;
+import org.quorate.model.text.Numbers;
 
 /** Which of two recorded operations is the newer one. */
 final class RecordOrder {

@@ -3,7 +3,7 @@ package org.quorate.policy.status;
 import java.time.Duration;
 import java.time.Instant;
 import org.quorate.cib.Element;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.actions.ResourceActions;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;

@@ -11,7 +11,7 @@ import org.quorate.api.http.Reply;
 import org.quorate.api.http.RoutesFixture;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.http.RoutesFixture;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 
 /** Holds docs/openapi.json to the routes. */
 class OpenApiTest extends RoutesFixture {

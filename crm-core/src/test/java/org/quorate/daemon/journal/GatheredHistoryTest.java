@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.RecordedStory;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Story;
 
 /** Here entries would wait for a day, unless something ends their wait. */

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.RecordedStory;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Parameter;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Story;
 
 class HistoryStoreTest {

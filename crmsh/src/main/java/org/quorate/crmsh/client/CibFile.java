@@ -25,11 +25,11 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.SavedFile;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.validation.Validation;
 
 /**
  * Serves the API from the CIB file that {@code CIB_file} names. Calls that need a running cluster are

@@ -5,9 +5,9 @@ import java.util.List;
 import org.quorate.agent.PrimitiveCheck;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.AgentResolver;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** Checks that each primitive's agent is installed on this node and accepts the primitive's parameters. */
 public final class AgentChecks {

@@ -16,8 +16,8 @@ import org.quorate.display.Wrapping;
 import org.quorate.language.AgentResolver;
 import org.quorate.language.AgentResolver.Resolution;
 import org.quorate.model.AgentName;
-import org.quorate.model.OptionCatalog;
-import org.quorate.model.Suggestion;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Suggestion;
 
 /** {@code crm ra}: the agents of this machine, with or without a cluster. */
 public final class AgentLevel implements Level {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.AgentMetadata.Action;
 import org.quorate.agent.AgentMetadata.Parameter;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Formats an agent's metadata for display. */
 final class AgentText {

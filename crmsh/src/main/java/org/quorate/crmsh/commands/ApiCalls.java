@@ -7,9 +7,9 @@ import java.util.function.UnaryOperator;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
-import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.model.Durations;
+import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.model.text.Durations;
 
 /** Sends a session's API calls to the cluster or a shadow CIB, with timeouts and idempotency keys. */
 public final class ApiCalls implements AutoCloseable {

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.language.Token;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** A command as typed, and the words that follow it. */
 public record Arguments(Token command, List<Token> words, boolean wantsJson) {

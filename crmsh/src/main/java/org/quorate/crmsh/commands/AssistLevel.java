@@ -6,9 +6,9 @@ import java.util.List;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.SharedTemplate;
 import org.quorate.language.CrmLanguage;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** {@code crm assist}: builds the configuration for two common tasks. */
 public final class AssistLevel implements Level {

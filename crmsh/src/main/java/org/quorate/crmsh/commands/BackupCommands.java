@@ -13,8 +13,8 @@ import org.quorate.crmsh.backup.BackupFile;
 import org.quorate.crmsh.history.ReportArchive;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.model.Configuration;
-import org.quorate.model.Printable;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Printable;
 
 /** {@code cluster backup} and {@code cluster restore}. */
 record BackupCommands(Session session) {

@@ -19,7 +19,7 @@ import org.quorate.history.ConfigurationVersion;
 import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Finds the commit that wrote each line of an object, its members and the objects that refer to them.

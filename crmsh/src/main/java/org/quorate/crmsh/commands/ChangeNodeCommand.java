@@ -13,8 +13,8 @@ import org.quorate.codec.Json;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** {@code cluster change-node}: this node leaves, and joins again under another name or address. */
 final class ChangeNodeCommand {

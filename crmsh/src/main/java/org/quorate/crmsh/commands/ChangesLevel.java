@@ -11,8 +11,8 @@ import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
-import org.quorate.model.Difference;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.text.Suggestion;
 
 /** {@code crm changes}: the commits of the configuration. */
 public final class ChangesLevel implements Level {

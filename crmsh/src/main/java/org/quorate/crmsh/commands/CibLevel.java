@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.language.TextDiff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +9,12 @@ import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.language.Printer;
 import org.quorate.crmsh.simulate.StatusOverlay;
+import org.quorate.language.Printer;
+import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
-import org.quorate.model.Difference;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.text.Suggestion;
 
 /** {@code crm cib}: shadow CIBs, copies of the configuration that do not affect the cluster. */
 public final class CibLevel implements Level {

@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.model.Problem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +12,8 @@ import java.util.stream.Stream;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.model.IpAddress;
+import org.quorate.model.Problem;
+import org.quorate.model.text.IpAddress;
 
 /**
  * {@code cluster init} and {@code join}: run {@code quorated setup}, copy each node's folder through ssh and

@@ -12,8 +12,8 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.model.Durations;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 

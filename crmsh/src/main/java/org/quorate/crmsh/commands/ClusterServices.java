@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.status.ClusterStatus;

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Splits the arguments of a command into options and plain words. */
 public final class CommandOptions {

@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** Prints how a commit will affect running resources, and which dependent objects it will delete. */
 final class CommitPlan {

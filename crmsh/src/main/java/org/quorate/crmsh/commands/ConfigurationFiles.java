@@ -22,13 +22,13 @@ import org.quorate.language.Printer;
 import org.quorate.language.Printer.Arrangement;
 import org.quorate.language.ProblemLocator;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
 import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.validation.Validation;
 
 /** {@code configure load} and {@code configure save}. */
 final class ConfigurationFiles {

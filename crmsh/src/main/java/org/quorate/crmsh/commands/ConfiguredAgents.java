@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.language.Token;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Durations;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.text.Durations;
 
 /** The commands of {@code configure} that call the agent of a configured primitive. */
 final class ConfiguredAgents {

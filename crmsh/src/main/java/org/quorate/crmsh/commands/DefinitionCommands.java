@@ -11,13 +11,13 @@ import org.quorate.language.CrmLanguage;
 import org.quorate.language.SectionNames;
 import org.quorate.language.Token;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Constraint;
 import org.quorate.model.NvSet;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.model.text.Suggestion;
 
 /**
  * The commands of {@code configure} that create and delete objects. On a file or shadow CIB, constraints move

@@ -11,11 +11,11 @@ import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.XmlParts;
 import org.quorate.language.CrmLanguage;
 import org.quorate.language.Parsed;
-import org.quorate.language.ProblemLocator;
 import org.quorate.language.Printer;
 import org.quorate.language.Printer.Arrangement;
+import org.quorate.language.ProblemLocator;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** {@code configure edit} and {@code configure filter}: another program changes the printed objects. */
 final class EditCommands {

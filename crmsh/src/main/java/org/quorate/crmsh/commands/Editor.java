@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Hands a text to the operator's editor or to a filter program, in temporary files of mode 0600. */
 public final class Editor {

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 import org.quorate.status.ClusterStatus;
 
 /**

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.crmsh.commands.Vocabulary.Meaning;
 import org.quorate.display.Paint;
 import org.quorate.display.Wrapping;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** The text of {@code help}. A topic is found like a command, so aliases and abbreviations work. */
 final class Help {

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.quorate.display.Paint.Tone;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** Colours printed configuration: keywords, ids, names, scores and comments. XML stays plain. */
 final class Highlight {

@@ -18,7 +18,7 @@ import org.quorate.crmsh.history.LogExcerpt;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.HistoryEvent;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** {@code crm history}: the cluster's past decisions and their results. */
 public final class HistoryLevel implements Level {

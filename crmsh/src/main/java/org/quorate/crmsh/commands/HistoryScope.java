@@ -17,7 +17,7 @@ import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.SavedReport;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.HistoryEvent;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** The scope of {@code crm history}: the source, the time frame, the nodes and the level of detail. */
 final class HistoryScope {

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * A shell command that is running for one host. Its streams are private temporary files, so a daemon that it

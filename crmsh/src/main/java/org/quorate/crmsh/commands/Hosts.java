@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.quorate.model.Printable;
 import org.quorate.model.Problem;
-import org.quorate.model.ShellWord;
+import org.quorate.model.text.Printable;
+import org.quorate.model.text.ShellWord;
 
 /** Runs shell commands on nodes: directly on this one, through ssh on the others. */
 public final class Hosts {

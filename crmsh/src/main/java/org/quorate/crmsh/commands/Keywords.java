@@ -2,7 +2,7 @@ package org.quorate.crmsh.commands;
 
 import java.util.Collection;
 import java.util.List;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Checks the arguments that a command takes from a fixed list. */
 public final class Keywords {

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 

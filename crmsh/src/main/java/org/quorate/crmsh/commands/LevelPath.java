@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** The stack of levels that the shell has entered. Each level is created on first use and then reused. */
 final class LevelPath {

@@ -16,14 +16,14 @@ import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.keepalived.Keepalived;
 import org.quorate.crmsh.keepalived.NodeConfs;
 import org.quorate.crmsh.keepalived.RouterIds;
-import org.quorate.language.CrmLanguage;
-import org.quorate.language.ProblemLocator;
 import org.quorate.crmsh.lint.Lint;
 import org.quorate.crmsh.lint.MachineFacts;
+import org.quorate.language.CrmLanguage;
+import org.quorate.language.ProblemLocator;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
-import org.quorate.model.Validation;
+import org.quorate.model.validation.Validation;
 
 /** {@code crm lint}: finds mistakes in the current configuration or in a file. */
 public final class LintCommand {

@@ -20,10 +20,10 @@ import org.quorate.language.AgentKnowledge;
 import org.quorate.language.AgentResolver;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit.Section;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
-import org.quorate.model.Printable;
+import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Printable;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.ResourceLine;
 

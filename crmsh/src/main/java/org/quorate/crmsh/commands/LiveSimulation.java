@@ -11,7 +11,7 @@ import org.quorate.crmsh.simulate.SimulateOptions;
 import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
 import org.quorate.model.Configuration;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 import org.quorate.policy.Plan;
 
 /** A simulation that the daemon has made with the scheduler that decides. */

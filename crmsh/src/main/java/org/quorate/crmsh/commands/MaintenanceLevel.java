@@ -3,8 +3,8 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import java.util.Map;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** {@code crm maintenance}: maintenance mode of the whole cluster or of one resource. */
 public final class MaintenanceLevel implements Level {

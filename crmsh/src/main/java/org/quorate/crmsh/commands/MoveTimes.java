@@ -9,7 +9,7 @@ import java.time.Period;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Parses the lifetime and the start time of a move or ban. */
 final class MoveTimes {

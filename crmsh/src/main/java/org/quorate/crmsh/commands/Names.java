@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Matches an abbreviated word against names. */
 final class Names {

@@ -8,9 +8,9 @@ import org.quorate.cib.Element;
 import org.quorate.codec.Json;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
+import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.status.NodeLine;
 
 /** {@code node attribute}, {@code status-attr} and {@code utilization}. */

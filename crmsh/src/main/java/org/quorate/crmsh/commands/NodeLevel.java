@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import org.quorate.codec.Json;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.model.EnumWords;
 import org.quorate.model.FencingProof;
-import org.quorate.model.Printable;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Printable;
 import org.quorate.state.NodeStatus;
 import org.quorate.status.NodeLine;
 

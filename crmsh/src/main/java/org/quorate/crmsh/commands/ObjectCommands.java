@@ -7,12 +7,12 @@ import org.quorate.cib.ConfigurationReader;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.crmsh.editing.ValuePath;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Difference;
-import org.quorate.model.Renaming;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.edit.Renaming;
+import org.quorate.model.text.Suggestion;
 import org.quorate.status.ResourceLine;
 
 /** The commands of {@code configure} that change an object in place: modgroup, rename and set. */

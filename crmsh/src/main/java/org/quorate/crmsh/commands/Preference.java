@@ -3,8 +3,8 @@ package org.quorate.crmsh.commands;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.model.Printable;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Printable;
+import org.quorate.model.text.Suggestion;
 
 /** One setting of {@code crm options}, under crmsh's name. */
 public enum Preference {

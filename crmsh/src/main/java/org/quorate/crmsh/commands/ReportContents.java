@@ -16,9 +16,9 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.Redaction;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.history.HistoryText;
-import org.quorate.codec.Redaction;
 import org.quorate.crmsh.history.SavedReport;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.ConfigurationVersion;
@@ -27,7 +27,7 @@ import org.quorate.history.Incidents;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Collects the files of a report. Unavailable data causes a warning and is listed in the description. */
 public final class ReportContents {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** One-off requests to the running cluster: move, restart, cleanup and refresh. Each waits for its result. */
 final class ResourceRequests {

@@ -3,7 +3,7 @@ package org.quorate.crmsh.commands;
 import java.util.List;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** {@code resource secret}: parameters whose values only the nodes of the cluster can read. */
 final class ResourceSecrets {

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /**
  * The commands that set {@code target-role}, {@code is-managed} or {@code maintenance}. As in crmsh, the

@@ -6,11 +6,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Durations;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.text.Durations;
 
 /**
  * {@code resource trace} and {@code untrace}. Agents built on ocf-shellfuncs write a trace for each operation

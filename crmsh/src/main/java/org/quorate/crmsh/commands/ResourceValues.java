@@ -3,11 +3,11 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.NvSet;
 import org.quorate.model.Parameter;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** {@code resource meta}, {@code param} and {@code utilization}: one value of one resource. */
 public final class ResourceValues {

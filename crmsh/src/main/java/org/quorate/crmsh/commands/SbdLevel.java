@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.status.NodeLine;
 
 /** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */

@@ -12,12 +12,12 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Parameter;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.SealedValues;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** Carries the sealed values of a configuration from one cluster to another. */
 public record SealedTexts(Session session) {

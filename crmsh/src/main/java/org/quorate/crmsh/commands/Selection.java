@@ -9,7 +9,7 @@ import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * The objects that a command means. A term is an id or glob, {@code type:KEYWORD} or the keyword itself,

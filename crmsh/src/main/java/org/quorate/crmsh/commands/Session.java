@@ -1,7 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.codec.Redaction;
-import org.quorate.model.Limits;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,16 +10,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.Redaction;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.language.AgentKnowledge;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.Printable;
+import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 import org.quorate.model.Secrets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.text.Printable;
 import org.quorate.status.ClusterStatus;
 
 /** The context that all commands share: the screen, the options and the daemon. Not thread-safe. */

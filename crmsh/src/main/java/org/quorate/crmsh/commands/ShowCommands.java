@@ -14,8 +14,8 @@ import org.quorate.language.Printer;
 import org.quorate.language.Printer.Arrangement;
 import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.OptionKind;
+import org.quorate.model.options.OptionCatalog;
 
 /** The commands of {@code configure} that print the configuration, or a fact about it. */
 final class ShowCommands {

@@ -4,8 +4,8 @@ import java.time.Duration;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
-import org.quorate.model.OptionCatalog;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Durations;
 
 /** How long {@code cluster stop} waits by default: a little longer than the daemon itself. */
 final class ShutdownLimit {

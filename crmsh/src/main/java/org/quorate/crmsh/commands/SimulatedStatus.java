@@ -15,12 +15,12 @@ import org.quorate.cib.Cib;
 import org.quorate.codec.SimulationText;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.ShadowCibs;
-import org.quorate.drawing.PlanGraph;
-import org.quorate.language.Token;
 import org.quorate.crmsh.simulate.SimulateArguments;
 import org.quorate.crmsh.simulate.SimulateOptions;
 import org.quorate.crmsh.simulate.StatusOverlay;
-import org.quorate.model.Validation;
+import org.quorate.drawing.PlanGraph;
+import org.quorate.language.Token;
+import org.quorate.model.validation.Validation;
 import org.quorate.policy.Plan;
 import org.quorate.policy.play.WhatIf;
 

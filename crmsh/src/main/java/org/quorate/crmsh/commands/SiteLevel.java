@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Constraint;
 import org.quorate.model.OptionKind;
-import org.quorate.model.Tickets;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Tickets;
 
 /** {@code crm site}: the tickets that this site holds. */
 public final class SiteLevel implements Level {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.quorate.crmsh.lint.Lint;
 import org.quorate.language.Parsed;
 import org.quorate.language.ProblemLocator;
-import org.quorate.crmsh.lint.Lint;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
 import org.quorate.model.Problem;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.validation.Validation;
 
 /** Holds the shell's {@link Workspace}, checks edits before staging them, and commits them. */
 public final class Staging {

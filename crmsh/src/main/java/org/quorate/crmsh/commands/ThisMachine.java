@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.crmsh.lint.MachineFacts;
-import org.quorate.model.IpAddress;
+import org.quorate.model.text.IpAddress;
 
 /** The machine that the shell runs on. */
 final class ThisMachine implements MachineFacts {

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.quorate.codec.Json;
 import org.quorate.model.NvSet;
 import org.quorate.model.Secrets;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** The common part of the commands of the form {@code OBJECT show|set|delete [NAME [VALUE]]}. */
 public record ValueCommand(Session session, Arguments arguments) {

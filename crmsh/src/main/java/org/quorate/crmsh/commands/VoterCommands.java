@@ -11,7 +11,7 @@ import org.quorate.codec.VotersJson;
 import org.quorate.crmsh.commands.ShellCommand.Arity;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 import org.quorate.state.Voter;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;

@@ -12,12 +12,12 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.editing.Merge;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.Difference;
-import org.quorate.model.EditResult;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.Problem;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.Difference;
+import org.quorate.model.edit.EditResult;
 
 /**
  * Staged edits, and the version of the configuration they were made against. A commit merges with what others

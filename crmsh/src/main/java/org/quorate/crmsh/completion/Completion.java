@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
-import org.quorate.model.ConfigurationEdit.Section;
 import org.quorate.model.Resource;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /** Computes the TAB completions for a position in a command line. */
 public final class Completion {

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /** The data that completion needs. Unavailable data is empty, for example without a daemon. */
 public interface Knowledge {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.model.AgentName;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /** Completes {@code configure primitive}. */
 final class PrimitiveCompletion {

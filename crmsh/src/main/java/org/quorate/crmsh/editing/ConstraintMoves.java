@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
-import org.quorate.model.Renaming;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Validation;
+import org.quorate.model.edit.Renaming;
+import org.quorate.model.validation.Validation;
 
 /** Moves constraints between a group or clone and its members, as crmsh does. */
 public final class ConstraintMoves {

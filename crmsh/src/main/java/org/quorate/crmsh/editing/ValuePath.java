@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
-import org.quorate.model.EditResult;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Sets the one value that a path names: {@code id.name}, {@code id.op.name} or {@code id.op.interval.name}.

@@ -12,7 +12,7 @@ import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * The settings in {@code ha.cf} that affect resources. Other directives are reported with their

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.language.AgentKnowledge;
 import org.quorate.crmsh.lint.MachineFacts;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
@@ -32,7 +32,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /**
  * Imports {@code haresources}. Each line becomes a group that prefers the line's node, starts from left to

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.quorate.crmsh.imported.AddressAgent;
 import org.quorate.crmsh.imported.FreeIds;
-import org.quorate.language.AgentKnowledge;
 import org.quorate.crmsh.lint.MachineFacts;
+import org.quorate.language.AgentKnowledge;
 import org.quorate.model.AgentName;
 import org.quorate.model.Fall;
-import org.quorate.model.IpAddress;
 import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.IpAddress;
 
 /** Turns each haresources entry into a primitive. Unlike Heartbeat, it adds a monitor. */
 final class Primitives {

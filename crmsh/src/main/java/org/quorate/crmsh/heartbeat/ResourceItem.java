@@ -1,9 +1,9 @@
 package org.quorate.crmsh.heartbeat;
 
-import org.quorate.crmsh.imported.Word;
 import java.util.ArrayList;
 import java.util.List;
-import org.quorate.model.IpAddress;
+import org.quorate.crmsh.imported.Word;
+import org.quorate.model.text.IpAddress;
 
 /**
  * One resource on a haresources line: {@code SCRIPT::ARGUMENT::...}, or a bare address.

@@ -12,7 +12,7 @@ import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.Incident;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** Events, commits and incidents as text, for the screen and for reports. */
 public record HistoryText(TimeWords times) {

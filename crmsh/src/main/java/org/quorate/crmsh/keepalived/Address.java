@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.model.IpAddress;
+import org.quorate.model.text.IpAddress;
 
 /**
  * A virtual address of one node.

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * One node's part in the election of a unit.

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.model.Durations;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Durations;
 
 /** Collects the import's warnings and errors in order, without duplicates. */
 final class ImportProblems {

@@ -11,12 +11,12 @@ import org.quorate.crmsh.imported.Word;
 import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.Timings;
 import org.quorate.model.Configuration;
-import org.quorate.model.Durations;
 import org.quorate.model.Extras;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource.Group;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
 
 /**
  * Converts the keepalived files of all nodes into one configuration. An instance or sync group becomes a

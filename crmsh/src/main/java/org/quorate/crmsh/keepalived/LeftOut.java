@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Reports keywords that are not imported, with their replacement, once per file. */
 final class LeftOut {

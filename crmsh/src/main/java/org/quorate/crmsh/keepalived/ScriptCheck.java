@@ -11,7 +11,7 @@ import org.quorate.agent.check.Subject.Habit;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.crmsh.lint.MachineFacts.Look;
-import org.quorate.model.Durations;
+import org.quorate.model.text.Durations;
 
 /**
  * One node's {@code vrrp_script}. It always stays a command, because a built-in check would judge some

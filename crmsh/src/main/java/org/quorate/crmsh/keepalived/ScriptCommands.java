@@ -6,7 +6,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.crmsh.imported.Word;
-import org.quorate.model.ShellWord;
+import org.quorate.model.text.ShellWord;
 
 /** Turns the commands of keepalived, which it runs without a shell, into shell commands. */
 final class ScriptCommands {

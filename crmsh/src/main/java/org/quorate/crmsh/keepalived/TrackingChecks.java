@@ -17,9 +17,9 @@ import org.quorate.crmsh.keepalived.Tracked.Sense;
 import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
-import org.quorate.model.Durations;
-import org.quorate.model.IpAddress;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.IpAddress;
 
 /**
  * Creates one cloned check for each tracked object, however many routers track it. It runs on the nodes that

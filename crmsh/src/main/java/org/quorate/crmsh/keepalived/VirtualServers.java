@@ -21,11 +21,11 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint.ResourceAction;
 import org.quorate.model.Constraint.ResourceRole;
-import org.quorate.model.IpAddress;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.model.text.IpAddress;
 
 /**
  * Turns each {@code virtual_server} into a clone. As with keepalived, it runs on every node, and clients

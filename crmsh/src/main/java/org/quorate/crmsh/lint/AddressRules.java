@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.crmsh.lint.MachineFacts.Interface;
 import org.quorate.model.Configuration;
-import org.quorate.model.IpAddress;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.IpAddress;
+import org.quorate.model.text.Suggestion;
 
 /** Finds addresses that are invalid, outside every local network, or reserved by their network. */
 final class AddressRules {

@@ -2,7 +2,7 @@ package org.quorate.crmsh.lint;
 
 import java.util.List;
 import java.util.Optional;
-import org.quorate.model.IpAddress;
+import org.quorate.model.text.IpAddress;
 
 /** The files and interfaces of this machine. A file may be read on every call. */
 public interface MachineFacts {

@@ -13,12 +13,12 @@ import org.quorate.model.Constraint.Location;
 import org.quorate.model.Constraint.Preference;
 import org.quorate.model.Expression;
 import org.quorate.model.NvSet;
-import org.quorate.model.OptionCatalog;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
+import org.quorate.model.options.OptionCatalog;
 
 /** Finds location scores that favour no node, and weights that are too small to move a resource. */
 final class PlacementRules {

@@ -10,7 +10,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Suggestion;
 
 /** Finds missing programs and files, and checks that can never fail. */
 final class ScriptRules {

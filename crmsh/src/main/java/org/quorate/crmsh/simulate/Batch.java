@@ -16,8 +16,8 @@ import org.quorate.cib.OldSchema;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.SavedFile;
 import org.quorate.codec.SimulationJson;
+import org.quorate.model.text.Instants;
 import org.quorate.policy.play.Simulation;
-import org.quorate.model.Instants;
 
 /**
  * Simulates every input in a directory and writes each result to {@code NAME.json}. Inputs are

@@ -24,7 +24,7 @@ import org.quorate.language.ProblemLocator;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
-import org.quorate.model.Validation;
+import org.quorate.model.validation.Validation;
 
 /**
  * Reads a CIB from a file. The file holds XML with a status, or a configuration in JSON or the crm language.

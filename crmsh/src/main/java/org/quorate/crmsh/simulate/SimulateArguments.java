@@ -13,8 +13,8 @@ import org.quorate.crmsh.simulate.SimulateOptions.Format;
 import org.quorate.crmsh.simulate.SimulateOptions.Output;
 import org.quorate.crmsh.simulate.SimulateOptions.Scores;
 import org.quorate.crmsh.simulate.SimulateOptions.Source;
-import org.quorate.model.Instants;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Instants;
+import org.quorate.model.text.Suggestion;
 import org.quorate.policy.play.Player.Failure;
 import org.quorate.policy.play.WhatIf;
 

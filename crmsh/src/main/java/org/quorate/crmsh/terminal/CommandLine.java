@@ -14,8 +14,8 @@ import org.quorate.crmsh.commands.Refusal;
 import org.quorate.crmsh.commands.ShellOptions;
 import org.quorate.crmsh.commands.ShellOptions.Flag;
 import org.quorate.crmsh.commands.UserPreferences;
-import org.quorate.model.Durations;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.Durations;
+import org.quorate.model.text.Suggestion;
 
 /**
  * The arguments of {@code crm}: options, then words.

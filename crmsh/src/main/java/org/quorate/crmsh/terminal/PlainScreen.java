@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.crmsh.commands.Screen;
 import org.quorate.display.Viewport;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** A screen on plain standard output and error, without a terminal library. */
 final class PlainScreen implements Screen, AutoCloseable {

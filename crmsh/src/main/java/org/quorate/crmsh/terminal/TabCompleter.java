@@ -9,7 +9,7 @@ import org.quorate.crmsh.commands.LiveKnowledge;
 import org.quorate.crmsh.commands.Shell;
 import org.quorate.crmsh.completion.Completion;
 import org.quorate.crmsh.completion.CursorPosition;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** Connects jline's TAB key to {@link Completion}. */
 final class TabCompleter implements Completer {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.quorate.model.IpAddress;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
-import org.quorate.model.Suggestion;
+import org.quorate.model.text.IpAddress;
+import org.quorate.model.text.Suggestion;
 
 /**
  * A configuration template that an operator fills in.

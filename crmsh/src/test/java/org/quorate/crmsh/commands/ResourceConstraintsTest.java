@@ -21,9 +21,9 @@ import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.language.Lexer;
 import org.quorate.language.Printer;
-import org.quorate.model.ConfigurationEdit;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 
 /** Uses a web server in a group and a promotable database. One resource has a failcount. */
 class ResourceConstraintsTest {

@@ -28,8 +28,8 @@ import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdits;
-import org.quorate.model.EditResult;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 
 /**
  * A shell on node n1 of a fake cluster. The daemon applies edits to one configuration. Fake commands stand in

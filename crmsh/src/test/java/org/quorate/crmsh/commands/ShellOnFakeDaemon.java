@@ -16,7 +16,7 @@ import org.quorate.crmsh.client.FakeDaemon;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.language.Lexer;
-import org.quorate.model.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdit;
 
 /** The base of tests that run a shell against a daemon with canned replies. */
 abstract class ShellOnFakeDaemon {

@@ -15,8 +15,8 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
-import org.quorate.model.Layouts;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.Layouts;
 
 /** The configuration keeps the form in which it was written, and Pacemaker's tools accept what is saved. */
 class WrittenFormTest {

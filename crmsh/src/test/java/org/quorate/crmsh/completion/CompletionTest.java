@@ -16,7 +16,7 @@ import org.quorate.language.CrmLanguage;
 import org.quorate.language.KnownAgents;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
-import org.quorate.model.ConfigurationEdit.Section;
+import org.quorate.model.edit.ConfigurationEdit.Section;
 
 class CompletionTest {
 

@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.SimulationJson;
-import org.quorate.model.Instants;
-import org.quorate.policy.play.Simulation;
 import org.quorate.crmsh.simulate.Batch;
+import org.quorate.model.text.Instants;
+import org.quorate.policy.play.Simulation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.crmsh.imported.Imported;
 import org.quorate.crmsh.imported.SavedText;
+import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.language.KnownAgents;
 import org.quorate.language.Printer;
 import org.quorate.language.Printer.Arrangement;
-import org.quorate.crmsh.lint.MachineFacts;
 import org.quorate.model.Problem;
-import org.quorate.model.Validation;
+import org.quorate.model.validation.Validation;
 
 class HaresourcesTest {
 

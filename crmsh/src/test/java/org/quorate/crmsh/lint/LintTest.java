@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
-import org.quorate.model.IpAddress;
+import org.quorate.model.text.IpAddress;
 
 class LintTest {
 

@@ -12,7 +12,7 @@ import org.quorate.crmsh.commands.Refusal;
 import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.ShellOptions;
 import org.quorate.display.Seconds;
-import org.quorate.model.EnumWords;
+import org.quorate.model.text.EnumWords;
 import org.quorate.state.Mishap;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;

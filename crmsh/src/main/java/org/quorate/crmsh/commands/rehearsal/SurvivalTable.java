@@ -10,7 +10,7 @@ import org.quorate.display.Paint;
 import org.quorate.display.Paint.Tone;
 import org.quorate.display.Seconds;
 import org.quorate.display.Wrapping;
-import org.quorate.model.Printable;
+import org.quorate.model.text.Printable;
 
 /** The reply to {@code /v1/survive} as text. Losses with the same outcome share a row. */
 record SurvivalTable(JsonAt reply) {

@@ -1,0 +1,9 @@
+/**
+ * Changes of a configuration.
+ *
+ * <p>Kind: pure.
+ */
+@NullMarked
+package org.quorate.model.edit;
+
+import org.jspecify.annotations.NullMarked;
