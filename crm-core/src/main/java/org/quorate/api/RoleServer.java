@@ -12,8 +12,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Printable;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Serving;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Serving;
+import org.quorate.state.work.Work;
 
 /**
  * Tells load balancers whether a resource serves on this node, over HTTP and TCP ({@code roles} in

@@ -18,7 +18,7 @@ import org.quorate.policy.Plan.Step;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Simulation;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Encodes a simulation: its actions, their ordering, the placement before and after, and the summary. */
 public final class SimulationJson {

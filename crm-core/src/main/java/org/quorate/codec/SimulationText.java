@@ -12,7 +12,7 @@ import org.quorate.policy.Plan.Place;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.play.ClusterSummary;
 import org.quorate.policy.play.Simulation;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Formats a simulation for operators: the changes, and the resulting cluster state. */
 public final class SimulationText {

@@ -18,7 +18,6 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
-import org.quorate.state.Allowances;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ConfigurationChange.Origin;
@@ -30,6 +29,7 @@ import org.quorate.state.RecentKeys;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.Allowances;
 
 /**
  * Encodes snapshots of the state. Equal states have equal bytes. Top-level fields of a newer version are

@@ -7,13 +7,13 @@ import static org.quorate.codec.Json.texts;
 import java.util.TreeMap;
 import org.quorate.model.Role;
 import org.quorate.model.text.EnumWords;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
-import org.quorate.state.Reason;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /** Encodes transitions, their progress and reasons. */
 final class TransitionJson {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /** Encodes the small values used throughout states and commands. Durations are whole nanoseconds. */
 final class Values {

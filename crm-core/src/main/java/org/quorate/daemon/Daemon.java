@@ -59,9 +59,9 @@ import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeEvent;
-import org.quorate.state.MembershipFacts;
-import org.quorate.state.Owners;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.MembershipFacts;
+import org.quorate.state.ownership.Owners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,7 +7,7 @@ import org.quorate.daemon.process.Crash;
 import org.quorate.executor.Throttle;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /**
  * Collects the heap's old garbage. JDK 25's serial collector would first grow the heap to its limit.

@@ -21,7 +21,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
 import org.quorate.node.NodeEvent;
-import org.quorate.state.Pairs;
+import org.quorate.state.ownership.Pairs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -8,8 +8,8 @@ import org.quorate.executor.isolation.GuardedWatchdog;
 import org.quorate.executor.isolation.Guardian;
 import org.quorate.membership.Timings;
 import org.quorate.model.Release;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

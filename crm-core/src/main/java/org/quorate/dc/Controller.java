@@ -12,10 +12,10 @@ import org.quorate.membership.Leadership;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Graces;
 import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Request;
+import org.quorate.state.ownership.Graces;
 import org.quorate.transition.Readiness;
 
 /**

@@ -5,11 +5,11 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.ownership.Claims;
 
 /**
  * Chooses a node without services for the DC, so that the loss of a busy node does not also need an election.

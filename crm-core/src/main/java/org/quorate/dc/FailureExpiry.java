@@ -3,10 +3,10 @@ package org.quorate.dc;
 import java.time.Instant;
 import java.util.Optional;
 import org.quorate.decision.Decision;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
+import org.quorate.state.apply.Apply;
 import org.quorate.transition.Readiness;
 
 /**

@@ -23,9 +23,9 @@ import org.quorate.decision.situation.ResourceView;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.Reason;
 import org.quorate.state.Request;
-import org.quorate.state.Work;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** Collects the resources that are not where they should be, or not where the operator asked. */
 final class Blockages {

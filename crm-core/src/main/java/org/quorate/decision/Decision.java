@@ -3,11 +3,11 @@ package org.quorate.decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.quorate.model.ResourceId;
 import org.quorate.decision.placement.Placement;
 import org.quorate.decision.situation.ExpiredFailures;
+import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Transition;
+import org.quorate.state.work.Transition;
 
 /**
  * The scheduler's result for one state.

@@ -4,19 +4,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.decision.placement.Candidate;
+import org.quorate.decision.placement.Placement;
+import org.quorate.decision.placement.Placement.Choice;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.decision.placement.Candidate;
-import org.quorate.decision.placement.Placement;
-import org.quorate.decision.placement.Placement.Choice;
-import org.quorate.state.Apply;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Reason;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Reason;
 
 /** Says in plain words why a resource is where it is, why not elsewhere, and what would change that. */
 public final class Explain {

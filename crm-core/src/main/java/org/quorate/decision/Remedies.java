@@ -3,7 +3,7 @@ package org.quorate.decision;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Suggests a remedy for a reason: a command to run, or an event to wait for. */
 final class Remedies {

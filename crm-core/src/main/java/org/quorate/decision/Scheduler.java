@@ -1,7 +1,5 @@
 package org.quorate.decision;
 
-import org.quorate.decision.ordering.Portion;
-import org.quorate.decision.plan.Urgencies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,18 +11,20 @@ import java.util.Optional;
 import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.ordering.Lanes;
 import org.quorate.decision.ordering.Numbering;
+import org.quorate.decision.ordering.Portion;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placements;
 import org.quorate.decision.plan.Planner;
 import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.plan.Urgencies;
 import org.quorate.decision.situation.TimedChanges;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Action;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /** Decides what the cluster does next. It takes the state and the time, and returns a transition. */
 public final class Scheduler {

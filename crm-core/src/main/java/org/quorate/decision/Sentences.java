@@ -3,7 +3,7 @@ package org.quorate.decision;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Turns reasons into text for an operator. */
 public final class Sentences {

@@ -12,14 +12,14 @@ import org.quorate.model.Constraint;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.rules.Observers;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Stopgaps;
-import org.quorate.state.Transition;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
 
 /**
  * The decision of a node without a majority: that of the {@link Scheduler}, without all that the node may not

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.quorate.agent.Urgency;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Progress;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /**
  * Checks whether a new transition differs from the adopted one. Only actions, prerequisites and the urgency

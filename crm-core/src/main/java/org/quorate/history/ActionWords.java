@@ -4,7 +4,7 @@ import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Formats actions as text. */
 public final class ActionWords {

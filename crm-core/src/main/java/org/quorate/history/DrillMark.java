@@ -9,7 +9,7 @@ import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /** Knows the loss or failure that the last drill has caused. Not thread-safe. */
 final class DrillMark {

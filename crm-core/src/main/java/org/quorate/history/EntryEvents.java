@@ -14,20 +14,20 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Owners;
 import org.quorate.state.Progress;
 import org.quorate.state.Refusals;
-import org.quorate.state.Transition;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /** Turns a log entry into events. Every node applies the same log, so every node gets the same events. */
 public final class EntryEvents {

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * Data that a log entry carries only for the history. Notes never change the state, and older versions ignore

@@ -9,12 +9,12 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.Hold;
-import org.quorate.state.Action;
-import org.quorate.state.Claims;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 import org.quorate.transition.Readiness;
 
 /** Starts this node's actions of the adopted transition. */

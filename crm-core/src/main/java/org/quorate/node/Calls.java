@@ -25,8 +25,8 @@ import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Reloadable;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Builds agent calls, with the parameters and meta-attributes for this node. It follows the OCF resource

@@ -7,9 +7,9 @@ import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.HoldMachine;
-import org.quorate.state.ActionId;
 import org.quorate.state.Frozen;
-import org.quorate.state.Work;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /**
  * What this node holds. Unlike its actions, this outlasts an incarnation.

@@ -6,8 +6,8 @@ import java.util.List;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.Urgency;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Events that wait for more while the executor has a backlog. A step looks at every resource, so a step and a

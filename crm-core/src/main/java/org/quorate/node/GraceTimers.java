@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 import org.quorate.state.Frozen;
-import org.quorate.state.Graces;
+import org.quorate.state.ownership.Graces;
 
 /**
  * Times the graces of the nodes that are away. Every member does that on its own clock, and the first report

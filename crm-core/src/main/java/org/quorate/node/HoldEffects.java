@@ -12,7 +12,7 @@ import org.quorate.node.isolation.HoldMachine.Effect;
 import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.node.isolation.IsolationPlan;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Task;
 
 /** Takes over what {@link HoldMachine} has decided, and turns that into effects of the node. */
 final class HoldEffects {

@@ -20,7 +20,7 @@ import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.node.isolation.HoldRule;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.node.isolation.LogVerdict;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Task;
 
 /** Gives {@link HoldMachine} its inputs: from the log, the lease, the clock and the executor. */
 final class HoldUpdates {

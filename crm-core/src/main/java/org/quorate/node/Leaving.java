@@ -13,11 +13,11 @@ import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.HeldResources;
 import org.quorate.state.Command;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Pairs;
-import org.quorate.state.TermsChanges;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.TermsChanges;
 
 /**
  * Shuts a node down cleanly. It asks to leave, waits until its resources have moved, reports that and exits.

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Asked;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * The actions of this incarnation.

@@ -11,12 +11,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.HeldResources;
 import org.quorate.node.isolation.Inheritance;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Frozen;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.work.ActionId;
 
 /**
  * The state that the node controller keeps between events.

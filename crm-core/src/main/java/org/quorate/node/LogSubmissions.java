@@ -11,12 +11,12 @@ import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.ActionId;
 
 /** Orders, batches and retries the commands that this node submits to the log. */
 final class LogSubmissions {

@@ -5,10 +5,10 @@ import java.util.function.Predicate;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.RunningMonitor;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Frozen;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Manages the recurring monitors of this node. An action starts one, and it runs until the state no longer

@@ -8,7 +8,7 @@ import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /**
  * The controller of one node. It runs the node's actions as soon as their prerequisites are done, and reports

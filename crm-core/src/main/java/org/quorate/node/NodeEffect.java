@@ -9,10 +9,10 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Frozen;
-import org.quorate.state.Work;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** An effect that the node controller requests. */
 public sealed interface NodeEffect {

@@ -10,10 +10,10 @@ import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Frozen;
 import org.quorate.state.Outcome;
+import org.quorate.state.work.ActionId;
 
 /** An event that the node controller reacts to. */
 public sealed interface NodeEvent {

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.node.isolation.IsolationTimes;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** Collects the state and the effects while one step is computed. */
 final class NodeStep {

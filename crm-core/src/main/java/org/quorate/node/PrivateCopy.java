@@ -9,12 +9,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
 import org.quorate.state.Applied;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Progress;
-import org.quorate.state.Transition;
 import org.quorate.state.Voters;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.work.Transition;
 
 /** Makes the state on which a {@link Stopgap} works, and applies commands to it. Nothing of it is written. */
 final class PrivateCopy {

@@ -10,13 +10,13 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.HoldMachine;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /** Reports the results of this node's actions, and remembers them until they are in the log. */
 final class Reports {

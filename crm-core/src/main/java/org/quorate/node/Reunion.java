@@ -11,8 +11,8 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Stopgaps;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.work.Work;
 
 /**
  * Sorts out the at-least-one resources of two nodes that may both have served without a majority. The log

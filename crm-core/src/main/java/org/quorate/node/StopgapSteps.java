@@ -14,7 +14,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.HoldTerms;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Stopgaps;
+import org.quorate.state.ownership.Stopgaps;
 
 /**
  * Serves at-least-one resources while no majority answers (docs/design/pair.md). The node gives its

@@ -5,12 +5,12 @@ import java.util.List;
 import org.quorate.membership.Owner;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.node.LocalState.Asked;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.OtherOwner;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Holds an action back until other possible owners can no longer act (docs/design/leases.md). */
 final class TakeoverGate {

@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.Activity;
-import org.quorate.state.Allowances;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.TermsChanges;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.TermsChanges;
+import org.quorate.state.work.Work;
 
 /**
  * Confirms changed terms to the log, after the guardian has them and the executor has found that the

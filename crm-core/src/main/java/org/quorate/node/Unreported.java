@@ -6,7 +6,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.IsolationPlan;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.state.Guard;
-import org.quorate.state.Maintenance;
+import org.quorate.state.ownership.Maintenance;
 
 /**
  * Stops what was deleted before the log learnt that it runs here. The DC probes a deleted resource only on

@@ -15,7 +15,7 @@ import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
-import org.quorate.state.MonitorFailure;
+import org.quorate.state.apply.MonitorFailure;
 
 /** {@code crm_resource}: the location, parameters and bans of a resource. */
 final class CrmResource {

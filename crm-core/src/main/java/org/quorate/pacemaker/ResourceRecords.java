@@ -11,12 +11,12 @@ import org.quorate.decision.cib.StatusCib;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.Role;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Writes the history of a resource on a node as {@code lrm_resource}, with the last result of each operation.

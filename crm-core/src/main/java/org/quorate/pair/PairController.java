@@ -18,9 +18,9 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Pairs;
-import org.quorate.state.Stopgaps;
 import org.quorate.state.Warrant;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 
 /**
  * Lets one node of a pair go on alone, and any node on the operator's word (docs/design/pair.md).

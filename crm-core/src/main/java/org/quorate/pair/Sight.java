@@ -9,10 +9,10 @@ import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * What a node knows at one moment.

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Pairs;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * All that a replica's log may come to: its applied state, and the state after each later command. The peer

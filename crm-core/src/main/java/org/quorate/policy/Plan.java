@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.text.TextMap;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * The result of a decision: the ordered actions, and a summary of them for the operator.

@@ -34,7 +34,7 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         fencings = List.copyOf(fencings);
     }
 
-    /** Whether owners have terms with graces. Daemons below {@link FeatureLevel#GRACES} cannot read this. */
+    /** Whether owners have terms with graces. Daemons below {@code FeatureLevel.GRACES} cannot read this. */
     public boolean hasGraces() {
         return position.gracesSince() > 0;
     }

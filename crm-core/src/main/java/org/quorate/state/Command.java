@@ -12,8 +12,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
 
-/** An entry of the log. It carries the proposer's time, because {@link Apply} never reads a clock. */
+/** An entry of the log. It carries the proposer's time, because {@code Apply} never reads a clock. */
 public sealed interface Command {
 
     /** Matches any incarnation. It stands in for commands from versions that named none. */
@@ -34,16 +36,16 @@ public sealed interface Command {
 
     /**
      * Gives each voter other heartbeat addresses on the links after the first. It needs
-     * {@link FeatureLevel#LINKS}.
+     * {@code FeatureLevel.LINKS}.
      */
     record SetLinks(String key, List<Voter> atSetUp, List<Voter> changed, Instant at) implements Asked {}
 
-    /** Changes who may call the API. Nodes below {@link FeatureLevel#ACCESS} cannot read it. */
+    /** Changes who may call the API. Nodes below {@code FeatureLevel.ACCESS} cannot read it. */
     record ChangeAccess(String key, Access.Change change, Instant at) implements Asked {}
 
     /**
      * Has one run of a daemon harm its node for a drill. It changes no state, and needs
-     * {@link FeatureLevel#ACCESS} too.
+     * {@code FeatureLevel.ACCESS} too.
      *
      * @param resource empty unless a service is killed
      * @param length of a silence
@@ -56,7 +58,7 @@ public sealed interface Command {
      *
      * @param baseVersion the version that the edits are based on, or -1 for any
      * @param same parameters whose spelling changes but not their meaning; nodes below
-     *     {@link FeatureLevel#SEALED} do not read it
+     *     {@code FeatureLevel.SEALED} do not read it
      */
     record EditConfiguration(String key, Instant at, Origin origin, String message, long baseVersion,
             List<ConfigurationEdit> edits, List<SameParameters> same) implements Asked {
@@ -101,7 +103,7 @@ public sealed interface Command {
     /** Nothing runs on the node any more, and its daemon is about to end. */
     record NodeLeft(NodeName node, Incarnation incarnation, Instant at) implements Command {}
 
-    /** Gives owners terms with graces, for good. Nodes below {@link FeatureLevel#GRACES} cannot read it. */
+    /** Gives owners terms with graces, for good. Nodes below {@code FeatureLevel.GRACES} cannot read it. */
     record TurnOnGraces(Instant at) implements Command {}
 
     /**
@@ -139,7 +141,7 @@ public sealed interface Command {
 
     /**
      * A batch of results from one node, applied in the order in which they occurred. Nodes below
-     * {@link FeatureLevel#RESULTS_TOGETHER} cannot read it.
+     * {@code FeatureLevel.RESULTS_TOGETHER} cannot read it.
      */
     record ActionResults(List<ActionResult> results, Instant at) implements Command {
 
@@ -204,7 +206,7 @@ public sealed interface Command {
     record ClearRequests(String key, ResourceId resource, Instant at) implements Asked {}
 
     /**
-     * Sets a fail count. It needs {@link FeatureLevel#LAYOUTS}.
+     * Sets a fail count. It needs {@code FeatureLevel.LAYOUTS}.
      *
      * @param operation a name such as {@code monitor}, a key such as {@code monitor_1000}, or empty for all
      */
@@ -235,7 +237,7 @@ public sealed interface Command {
     }
 
     /**
-     * Turns the rules of a pair on. Nodes below {@link FeatureLevel#PAIRS} cannot read it.
+     * Turns the rules of a pair on. Nodes below {@code FeatureLevel.PAIRS} cannot read it.
      *
      * @param atSetUp the voters from the settings, used while the log has no voter list
      */
@@ -273,7 +275,7 @@ public sealed interface Command {
 
     /**
      * Asks one daemon process whether its node can make these agent calls. The log only delivers it, and the
-     * state does not change. Nodes below {@link FeatureLevel#LOCKS_AND_INQUIRIES} cannot read it.
+     * state does not change. Nodes below {@code FeatureLevel.LOCKS_AND_INQUIRIES} cannot read it.
      */
     record Inquiry(String id, String life, List<AgentCall> calls, Instant at) implements Command {
 

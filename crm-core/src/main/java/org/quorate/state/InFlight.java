@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /**
  * Finds the actions of the adopted transition that may be running. Such an action has not ended, and its

@@ -3,6 +3,7 @@ package org.quorate.state;
 import java.time.Duration;
 import java.time.Instant;
 import org.quorate.agent.ExitCode;
+import org.quorate.state.work.ActionId;
 
 /**
  * The last result of one operation of a resource on a node.

@@ -9,6 +9,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.rules.KillableAgents;
 import org.quorate.rules.ResourceOptions;
+import org.quorate.state.work.ActionId;
 
 /**
  * A possible owner of an at-most-one resource. It is an incarnation with an adopted start, and without proof

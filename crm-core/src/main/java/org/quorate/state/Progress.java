@@ -3,6 +3,9 @@ package org.quorate.state;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
 
 /** The adopted transition and the results of its actions. An action without an entry has no result yet. */
 public record Progress(Transition transition, SortedMap<ActionId, Ending> endings) {

@@ -3,6 +3,7 @@ package org.quorate.state;
 import java.util.Optional;
 import java.util.Set;
 import org.quorate.agent.ExitCode;
+import org.quorate.state.work.Work;
 
 /**
  * What it proves when an agent refuses to work: it or its software is missing, it lacks privileges, or its

@@ -25,7 +25,7 @@ public sealed interface Request {
     record Stay(NodeName on, long asked) implements Request {}
 
     /**
-     * The resource waits for its node, which was shut down ({@link Locks}). The lock ends when the resource
+     * The resource waits for its node, which was shut down ({@code Locks}). The lock ends when the resource
      * runs again.
      */
     record Lock(NodeName to, long asked, Instant since) implements Request {}

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.rules.DateRules;
 import org.quorate.rules.Rules;
+import org.quorate.state.work.Transition;
 
 /**
  * Finds the <i>stamps</i> of commands and states: the times that some node's wall clock gave them, and from

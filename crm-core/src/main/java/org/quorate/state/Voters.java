@@ -27,7 +27,7 @@ import org.quorate.membership.VoterList;
  * @param awaited the nodes that are to become voters: one, or all that a forced quorum has left behind
  * @param retired the highest number ever used by each name that is neither listed nor awaited
  * @param changedAt when the list last changed
- * @param hasPairRules whether two data nodes without a third voter are a {@link Pairs pair}; never unset
+ * @param hasPairRules whether two data nodes without a third voter are a {@code Pairs pair}; never unset
  */
 public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet<NodeName> former,
         List<Voter> awaited, SortedMap<NodeName, Integer> retired, Instant changedAt,
@@ -67,7 +67,7 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return areKnown() ? this : atSetUp(ofSettings, at);
     }
 
-    /** Whether only daemons of {@link FeatureLevel#PAIRS} can read this. */
+    /** Whether only daemons of {@code FeatureLevel.PAIRS} can read this. */
     public boolean isBeyondGraces() {
         return hasPairRules || !lineage.equals(Lineage.NONE);
     }

@@ -13,7 +13,7 @@ import org.quorate.membership.Reach;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 import org.quorate.status.Lapse.Kind;
 
 /** What one node knows at one moment, and the signs of lapses in it. It asks no peer. */

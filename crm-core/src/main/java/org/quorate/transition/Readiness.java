@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.InFlight;
 import org.quorate.state.Progress;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /**
  * Finds the actions of the adopted transition that can run now.

@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
-import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.work.ActionId;
 
 /** Runs the commands that agents call against a fake daemon on a private socket. */
 class AgentCommandsTest {

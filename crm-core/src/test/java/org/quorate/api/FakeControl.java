@@ -44,15 +44,15 @@ import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Activity;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 import org.quorate.state.Warrant;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Reason;
 import org.quorate.status.Touch;
 
 /** An in-process daemon that applies commands with the real code, without a log. */

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.http.RoutesFixture;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.OpRecord;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.work.ActionId;
 
 /** A node that rejoins answers the probe of a paused resource from its hold. */
 class PausedProbeTest extends RoutesFixture {

@@ -20,8 +20,6 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Access;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
@@ -37,7 +35,6 @@ import org.quorate.state.OwnerTerms;
 import org.quorate.state.Position;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
-import org.quorate.state.Reason;
 import org.quorate.state.RecentKeys;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
@@ -45,13 +42,16 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.SameParameters;
 import org.quorate.state.Terms;
-import org.quorate.state.Transition;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 import org.quorate.state.Warrant;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /** Generates random values from a seed. They use few names, so that references often match. */
 final class RandomValues {

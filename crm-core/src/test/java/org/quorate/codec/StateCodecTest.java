@@ -1,6 +1,5 @@
 package org.quorate.codec;
 
-import org.quorate.state.Access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +17,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.ActionId;
+import org.quorate.state.Access;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -26,6 +25,7 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.work.ActionId;
 
 class StateCodecTest {
 

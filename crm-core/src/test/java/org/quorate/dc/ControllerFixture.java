@@ -10,7 +10,7 @@ import java.util.List;
 import org.quorate.dc.DcEvent.Answer;
 import org.quorate.membership.Leadership;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Sends events to the controller of node n1, and collects its effects. */
 abstract class ControllerFixture {

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
-import org.quorate.state.ArbiterCommands;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.apply.ArbiterCommands;
+import org.quorate.state.ownership.FeatureLevel;
 
 class DeputyTest extends ControllerFixture {
 

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
+import org.quorate.state.apply.Apply;
 
 /** A change of voters completes even if the DC changes. */
 class VoterDutyTest {

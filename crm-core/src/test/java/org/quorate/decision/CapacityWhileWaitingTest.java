@@ -22,7 +22,7 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work.Run;
 
 /** A node's capacity holds in whatever order probes, starts and stops end. */
 class CapacityWhileWaitingTest {

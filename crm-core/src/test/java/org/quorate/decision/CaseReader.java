@@ -18,12 +18,9 @@ import org.quorate.model.text.Durations;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.Access;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Failures;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
@@ -34,14 +31,17 @@ import org.quorate.state.Position;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
-import org.quorate.state.Reason;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
-import org.quorate.state.Transition;
 import org.quorate.state.VersionedConfiguration;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 /** Reads the {@code before.txt} of a golden case: see {@code src/test/resources/scheduler/README.md}. */
 final class CaseReader {

@@ -7,12 +7,12 @@ import java.util.stream.Collectors;
 import org.quorate.agent.Urgency;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** Writes decisions and states for golden files. */
 final class CaseWriter {

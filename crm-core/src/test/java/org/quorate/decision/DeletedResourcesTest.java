@@ -18,8 +18,8 @@ import org.quorate.api.control.DecisionViews;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
 

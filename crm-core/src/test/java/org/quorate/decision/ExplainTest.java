@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.quorate.state.Reason;
 import org.quorate.model.ResourceId;
+import org.quorate.state.work.Reason;
 
 class ExplainTest {
 

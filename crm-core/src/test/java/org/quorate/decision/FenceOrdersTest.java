@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOrder;
+import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.decision.fencing.FenceOrders;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 class FenceOrdersTest {
 

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.membership.Incarnation;
-import org.quorate.state.Action;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 
 class FencingProofTest {
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
-import org.quorate.state.Reason;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** A promotable clone that prefers n1 to n2 to n3, and is promoted on n1. */
 class FreshestReplicaTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.api.control.DecisionViews;
-import org.quorate.state.Action;
+import org.quorate.state.work.Action;
 
 /**
  * Each case: {@code before.txt} is scheduled to {@code transition.txt}, and played to its end, {@code

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.quorate.agent.Urgency;
 import org.quorate.decision.ordering.Portion;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work.Run;
 
 /** A start or recovery waits only for what it depends on, however much else was committed. */
 class LargeCommitsTest {

@@ -17,11 +17,11 @@ import org.quorate.model.Expression;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 
 /** Tests the limits on concurrent actions, and the timers for date rules. */
 class LimitsAndDatesTest {

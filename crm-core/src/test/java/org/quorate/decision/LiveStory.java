@@ -15,13 +15,13 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 import org.quorate.transition.Readiness;
 
 /** Three nodes whose DC decides after every event. The test chooses which action ends next. */

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 class NotificationsOnceTest {
 

@@ -28,7 +28,7 @@ import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work.Run;
 
 /** A new resource is placed after the probes and first checks that decide its place. */
 class PlacedOnceTest {

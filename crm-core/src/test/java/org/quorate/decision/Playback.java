@@ -17,14 +17,14 @@ import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
-import org.quorate.state.Action;
 import org.quorate.state.Applied;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.Work;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 import org.quorate.transition.Readiness;
 
 /**

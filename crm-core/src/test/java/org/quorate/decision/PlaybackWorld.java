@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** The simulated machines of a {@link Playback}: where resources really run, and which agents fail. */
 final class PlaybackWorld {

@@ -18,7 +18,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Request;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** A globally unique clone with one promoted instance. */
 class PromotedInstancesPlanTest {

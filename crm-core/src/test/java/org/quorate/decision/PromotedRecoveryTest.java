@@ -17,9 +17,9 @@ import org.quorate.model.Resource;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 import org.quorate.transition.Readiness;
 
 /** A promotable clone with notifications, whose instance on n1 fails. The DC decides after every result. */

@@ -16,11 +16,11 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Role;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work.Run;
 
 /** Two nodes rejoin, and both run what is at-least-one. The DC decides again after every result. */
 class ReunionPlanTest {

@@ -26,13 +26,13 @@ import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.KillableAgents;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Isolation;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 import org.quorate.transition.Readiness;
 
 /** Checks the scheduler's invariants on random clusters under random events. */

@@ -13,12 +13,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Role;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** A node sends a resource on only after the log knows that it has arrived there. */
 class SecondMigrationTest {

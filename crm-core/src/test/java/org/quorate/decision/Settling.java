@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Executes transitions until the cluster is idle. */
 final class Settling {

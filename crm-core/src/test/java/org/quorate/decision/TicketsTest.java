@@ -17,7 +17,7 @@ import org.quorate.model.edit.Tickets;
 import org.quorate.state.Activity;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** A resource that needs a ticket runs only while this site holds it. */
 class TicketsTest {

@@ -13,14 +13,14 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Position;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 
 /** Plays a case in the language of the golden cases, with graces on, and lets time pass between its rests. */
 final class TimedPlayback {

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.history.ActionWords;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
+import org.quorate.state.work.Action;
 import org.quorate.transition.Readiness;
 
 /** Stories in which the DC decides while earlier work is still running, was dropped or has failed. */

@@ -12,10 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.history.HistoryEvent.Kind;
-import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Story;
+import org.quorate.state.apply.Apply;
 
 class EntryEventsTest {
 

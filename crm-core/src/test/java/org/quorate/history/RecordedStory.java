@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.ActionId;
-import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** A {@link Story} whose entries are kept. Each result and each commit comes 100 ms after the last. */
 public final class RecordedStory {

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.quorate.codec.StateCodec;
-import org.quorate.state.Allowances;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** A node whose guardian needs longer than the isolation budget of 200 ms. */
 class AllowanceTest {

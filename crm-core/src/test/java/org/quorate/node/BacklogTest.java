@@ -12,7 +12,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.Resource;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** A node with many actions takes short steps, and few. */
 class BacklogTest {

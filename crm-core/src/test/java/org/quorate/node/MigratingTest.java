@@ -18,8 +18,8 @@ import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** A node's half of a live migration. */
 class MigratingTest {

@@ -23,7 +23,7 @@ import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Recurring monitors on a node. */
 class MonitorsTest {

@@ -1,6 +1,5 @@
 package org.quorate.node;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.i;
@@ -10,6 +9,7 @@ import static org.quorate.state.Story.probe;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
@@ -17,8 +17,8 @@ import org.quorate.membership.Owner;
 import org.quorate.model.Role;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Story;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Task;
 
 /** How a node handles a globally unique clone with one promoted instance. */
 class PromotedInstancesOnNodeTest {

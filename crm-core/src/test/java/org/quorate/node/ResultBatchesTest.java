@@ -12,9 +12,9 @@ import org.quorate.model.Resource;
 import org.quorate.node.NodeEffect.Submit;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Batches of results. One entry per result would keep the log busier than the agents. */
 class ResultBatchesTest {

@@ -22,12 +22,12 @@ import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
+import org.quorate.state.apply.Apply;
 
 /**
  * Three nodes in one thread, with the real node controller, DC, scheduler and apply. They share one log,

@@ -27,9 +27,9 @@ import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
-import org.quorate.state.ActionId;
 import org.quorate.state.Outcome;
 import org.quorate.state.Story;
+import org.quorate.state.work.ActionId;
 
 /** One machine of a {@link TinyCluster}, with its daemon, active resources and guardian. */
 final class TinyNode {

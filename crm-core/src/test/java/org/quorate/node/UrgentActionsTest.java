@@ -2,14 +2,14 @@ package org.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.Urgency;
 import org.quorate.model.Resource;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
-import org.quorate.state.Transition;
-import java.util.stream.IntStream;
+import org.quorate.state.work.Transition;
 
 /** The node hands urgent actions to its executor first, and background probes a few at a time. */
 class UrgentActionsTest {

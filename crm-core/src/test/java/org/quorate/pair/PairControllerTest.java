@@ -24,11 +24,11 @@ import org.quorate.model.NvSet;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Pairs;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
+import org.quorate.state.ownership.Pairs;
 
 /** Drives the controller of n1, whose peer n2 falls silent. The simulator covers the interplay of two. */
 class PairControllerTest {

@@ -7,6 +7,7 @@ import static org.quorate.state.Story.n;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.quorate.state.Progress.Ending;
+import org.quorate.state.ownership.Presences;
 
 class FencingHistoryTest {
 

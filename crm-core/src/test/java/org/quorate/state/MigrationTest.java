@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.quorate.model.Role;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OpRecord.Status;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Tests the live migration of a resource from n1 to n2. */
 class MigrationTest {

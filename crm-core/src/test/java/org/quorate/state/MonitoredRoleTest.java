@@ -11,6 +11,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Role;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** Which role a recurring monitor is held to when the log's own knowledge is missing or wrong. */
 class MonitoredRoleTest {

@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Role;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Task;
 
 /** A globally unique clone with at most one promoted instance. */
 class PromotedInstancesTest {

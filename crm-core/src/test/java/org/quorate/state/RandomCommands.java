@@ -14,6 +14,10 @@ import java.util.TreeMap;
 import org.quorate.decision.Scheduler;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
 
 /** Random commands from a seed, valid and invalid. They use few names, so that they interact. */
 public final class RandomCommands {

@@ -23,7 +23,14 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Traits;
-import org.quorate.state.Work.Task;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Builds a cluster state by applying commands in order, as the log does. It has shortcuts for common

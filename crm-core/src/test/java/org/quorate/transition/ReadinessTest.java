@@ -13,16 +13,16 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
-import org.quorate.state.Reason;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
 
 class ReadinessTest {
 

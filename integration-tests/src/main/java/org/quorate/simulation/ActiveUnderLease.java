@@ -1,15 +1,15 @@
 package org.quorate.simulation;
 
-import org.quorate.state.PossibleOwner;
-import org.quorate.state.ClusterState;
-import org.quorate.membership.NodeName;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.OtherOwner;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.OtherOwner;
 
 /**
  * No at-most-one resource stays active or promoted beyond its machine's lease, budget, drift margin and

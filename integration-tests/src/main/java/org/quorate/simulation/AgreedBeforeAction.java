@@ -5,9 +5,9 @@ import java.util.Map;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** Every action on an at-most-one resource was agreed by a majority, and every action has a reason. */
 final class AgreedBeforeAction implements Invariant {

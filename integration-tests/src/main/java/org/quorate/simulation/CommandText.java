@@ -1,9 +1,9 @@
 package org.quorate.simulation;
 
 import java.util.stream.Collectors;
-import org.quorate.state.Action;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 
 /** Formats commands briefly for traces. */
 public final class CommandText {

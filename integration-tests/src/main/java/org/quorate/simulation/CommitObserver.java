@@ -6,7 +6,7 @@ import org.quorate.state.Applied;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.VoterChange;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Watches committed commands. It counts their effects and triggers the faults that wait for them. */
 final class CommitObserver {

@@ -13,10 +13,10 @@ import org.quorate.membership.Timings;
 import org.quorate.simulation.Invariant.Agreed;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
-import org.quorate.state.MembershipFacts;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
 import org.quorate.state.Voter;
+import org.quorate.state.ownership.MembershipFacts;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
 
 /** The commands that any machine has applied. Caches their results and passes them to the invariants. */
 final class CommittedLog {

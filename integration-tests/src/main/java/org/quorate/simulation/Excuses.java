@@ -8,12 +8,12 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.OtherOwner;
 import org.quorate.state.Warrant;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Work;
 
 /** The things that have happened in a run and that justify stopping a service. */
 final class Excuses {

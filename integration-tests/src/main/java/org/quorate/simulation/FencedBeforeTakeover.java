@@ -13,7 +13,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * A resource that needs fencing is not started or promoted elsewhere until its previous machine has lost

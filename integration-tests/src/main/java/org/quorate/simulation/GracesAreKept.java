@@ -9,10 +9,10 @@ import org.quorate.agent.ExitCode;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Work;
 
 /**
  * No node is fenced or reset inside its grace, and nothing is taken from it. A failed stop is fenced at once.

@@ -9,7 +9,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * No service is paused, stopped or killed unless it failed, the operator asked for it, a takeover may have

@@ -5,10 +5,10 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
 
 /** A property that must always hold. Each has its own class and aborts the run with a {@link Violation}. */
 interface Invariant {

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.membership.Incarnation;
-import org.quorate.state.ActionId;
 import org.quorate.state.Command;
+import org.quorate.state.work.ActionId;
 
 /** A member's running action that changes a resource is part of every transition adopted meanwhile. */
 final class NothingInFlightForgotten implements Invariant {

@@ -19,7 +19,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
-import org.quorate.state.Pairs;
+import org.quorate.state.ownership.Pairs;
 
 /** The simulated administrator. Records which writes were acknowledged. */
 final class Operator {

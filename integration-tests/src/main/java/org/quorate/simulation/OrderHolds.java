@@ -6,14 +6,14 @@ import java.util.Map;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Configuration;
-import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.Constraint;
+import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.work.ActionId;
 
 /**
  * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same

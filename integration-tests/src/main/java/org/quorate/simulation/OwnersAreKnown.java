@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * A machine on which an at-most-one resource is active or promoted is a possible owner in the committed

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Pairs;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * Makes a drawn scenario one of two machines: mostly with a device, with times that fit a run, and no lost

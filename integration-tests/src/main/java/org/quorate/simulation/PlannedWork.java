@@ -1,8 +1,8 @@
 package org.quorate.simulation;
 
 import org.quorate.node.NodeEvent;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** The administrator's work on daemons and services: shutdowns, restarts and upgrades. */
 final class PlannedWork {

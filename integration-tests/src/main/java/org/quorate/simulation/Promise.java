@@ -11,7 +11,7 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * What the documentation promises a resource on a node whose lease has ended. The harm invariants compare the

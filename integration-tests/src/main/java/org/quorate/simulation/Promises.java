@@ -12,9 +12,9 @@ import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.ClusterState;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.Owners;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.ownership.Owners;
 
 /**
  * The {@link Promise} of each resource on one machine, and the end of the lease that it counts from. A

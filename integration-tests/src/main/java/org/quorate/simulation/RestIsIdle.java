@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
 import org.quorate.decision.Scheduler;
-import org.quorate.state.TermsChanges;
+import org.quorate.state.ownership.TermsChanges;
 import org.quorate.transition.Readiness;
 
 /** After a completed transition the next one is empty, and an idle cluster writes nothing. */

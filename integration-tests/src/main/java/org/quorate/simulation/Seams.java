@@ -18,9 +18,9 @@ import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
 import org.quorate.pair.Sight;
 import org.quorate.state.Applied;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.apply.Apply;
 import org.quorate.status.Lapse;
 
 /**

@@ -3,8 +3,8 @@ package org.quorate.simulation;
 import java.util.List;
 import org.quorate.model.Configuration;
 import org.quorate.model.options.OptionCatalog;
-import org.quorate.state.Owners;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.Owners;
 
 /**
  * A node of a pair shoots only after the grace without a lease. It never does in standby, in maintenance, or

@@ -12,10 +12,10 @@ import org.quorate.node.JoinConditions;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.state.ActionId;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Work;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /** Performs the effects that the pure code requests, like the daemon's {@code Effects}. */
 final class SimulatedEffects {

@@ -21,7 +21,7 @@ import org.quorate.membership.Reach;
 import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 import org.quorate.status.Assessment;
 import org.quorate.status.LapseTally;
 import org.quorate.status.Look;

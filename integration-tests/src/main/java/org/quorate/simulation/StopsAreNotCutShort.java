@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
 import org.quorate.model.ResourceId;
-import org.quorate.state.OtherOwner;
+import org.quorate.state.ownership.OtherOwner;
 
 /**
  * No stop or demotion is ended before its timeout while no other node may claim the resource, or one whose

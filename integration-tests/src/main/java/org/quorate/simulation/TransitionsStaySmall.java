@@ -3,8 +3,8 @@ package org.quorate.simulation;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /** While a slow action is in flight, new decisions do not add the same work again and again. */
 final class TransitionsStaySmall implements Invariant {

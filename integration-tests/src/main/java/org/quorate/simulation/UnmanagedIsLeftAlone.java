@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * Nothing that is unmanaged or in maintenance is paused, stopped, killed or started, nor is its node reset.

@@ -14,8 +14,8 @@ import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState;
 import org.quorate.simulation.Trouble.Moment;
-import org.quorate.state.ActionId;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.work.ActionId;
 
 /** A whole simulated cluster and its environment. */
 final class World {

@@ -1,6 +1,5 @@
 package org.quorate.scale;
 
-import org.quorate.state.Access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -16,9 +15,9 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.ClusterSummary.Shown;
-import org.quorate.state.ActionId;
+import org.quorate.policy.play.Simulation;
+import org.quorate.state.Access;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -28,6 +27,7 @@ import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.work.ActionId;
 
 /** The snapshot size of a large idle cluster, with a status for each resource on each node. */
 class SettledSnapshotTest {

@@ -11,7 +11,7 @@ import org.quorate.decision.rehearsal.RehearsedSimulation;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work.Run;
 import org.quorate.transition.Readiness;
 
 /** What {@code crm simulate --live} foresees is what the cluster then does. */

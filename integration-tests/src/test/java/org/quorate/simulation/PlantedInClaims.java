@@ -11,16 +11,16 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
-import org.quorate.state.Action;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Planted bugs in the promotion rules (docs/design/leases.md). Each comment describes the bug. */
 final class PlantedInClaims {

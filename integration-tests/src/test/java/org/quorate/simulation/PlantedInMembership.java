@@ -25,7 +25,7 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /** Planted bugs in the lease and takeover rules (docs/design/leases.md). Each comment describes the bug. */
 final class PlantedInMembership {

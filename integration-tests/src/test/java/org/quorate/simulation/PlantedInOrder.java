@@ -7,16 +7,16 @@ import java.util.function.UnaryOperator;
 import org.quorate.agent.AgentAction;
 import org.quorate.model.Role;
 import org.quorate.node.NodeEffect;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Progress;
-import org.quorate.state.Transition;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Planted bugs in the rules that wait for a promotion or demotion. Each removes all copies of its rule. */
 final class PlantedInOrder {

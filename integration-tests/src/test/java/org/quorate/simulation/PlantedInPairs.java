@@ -10,7 +10,6 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
 import org.quorate.pair.Sight;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
@@ -18,6 +17,7 @@ import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Terms;
 import org.quorate.state.Warrant;
+import org.quorate.state.apply.Apply;
 
 /** Planted bugs in the rules of a pair (docs/design/pair.md). Each comment describes the bug. */
 final class PlantedInPairs {

@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.AgentName;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
@@ -15,10 +14,11 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.Progress;
 import org.quorate.state.ResourceStatus;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Planted bugs in the rules of the log and of transitions. Each comment describes the bug. */
 final class PlantedInState {

@@ -18,7 +18,6 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.HoldTerms;
-import org.quorate.state.ActionId;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -28,6 +27,7 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
+import org.quorate.state.work.ActionId;
 
 /** Planted bugs in the rules for terms and pauses (docs/design/leases.md). Each comment describes the bug. */
 final class PlantedInTerms {

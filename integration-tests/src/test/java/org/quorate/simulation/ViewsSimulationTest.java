@@ -34,7 +34,7 @@ import org.quorate.pacemaker.ToolStep;
 import org.quorate.pacemaker.Tools;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.ResourceLine;

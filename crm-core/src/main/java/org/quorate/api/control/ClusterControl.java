@@ -15,8 +15,8 @@ import org.quorate.node.ShutdownBlockers;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Owners;
 import org.quorate.state.Voter;
+import org.quorate.state.ownership.Owners;
 import org.quorate.status.GuardianTiming;
 
 /**

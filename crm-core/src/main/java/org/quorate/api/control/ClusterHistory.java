@@ -11,7 +11,7 @@ import org.quorate.history.Failovers;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** The history that this node has recorded. The methods read the disk and are thread-safe. */
 public interface ClusterHistory {

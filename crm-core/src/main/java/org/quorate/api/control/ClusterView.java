@@ -7,7 +7,7 @@ import java.util.Set;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 import org.quorate.status.Touch;
 
 /** The source of status and explanations: the cluster now, or at an earlier time. Thread-safe. */

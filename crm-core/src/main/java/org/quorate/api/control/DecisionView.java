@@ -8,7 +8,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * The decision for one state.

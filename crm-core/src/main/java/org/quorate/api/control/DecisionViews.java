@@ -25,7 +25,7 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.text.Printable;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Converts a decision to the API's types. A group is represented by its first member. */
 public final class DecisionViews {

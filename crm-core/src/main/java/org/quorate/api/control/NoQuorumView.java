@@ -11,7 +11,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ResourceOnNode;
-import org.quorate.state.Stopgaps;
+import org.quorate.state.ownership.Stopgaps;
 
 /**
  * A node's view while it has no quorum. The other nodes may have changed everything since.

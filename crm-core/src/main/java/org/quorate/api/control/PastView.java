@@ -12,8 +12,8 @@ import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Owners;
-import org.quorate.state.Reason;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.work.Reason;
 
 /**
  * The cluster at an earlier time. The decision and its reasons are computed again from the recorded state.

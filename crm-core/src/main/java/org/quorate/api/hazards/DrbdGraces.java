@@ -14,8 +14,8 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.state.Families;
-import org.quorate.state.Graces;
+import org.quorate.state.ownership.Families;
+import org.quorate.state.ownership.Graces;
 
 /**
  * Checks graces against DRBD's fence-peer handler, which waits only so long for a silent peer to be fenced or

@@ -19,7 +19,7 @@ import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /**
  * Finds resources that killing does not stop and that have no other protection. After their node is lost, the

@@ -23,11 +23,11 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Pairs;
-import org.quorate.state.Stopgaps;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 
 /**
  * What a commit says of a configuration on two machines.

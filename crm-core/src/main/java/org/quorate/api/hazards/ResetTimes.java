@@ -7,7 +7,7 @@ import org.quorate.model.Problem;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /** Checks that watchdogs reset their nodes before other nodes take over, in a cluster without graces. */
 public final class ResetTimes {

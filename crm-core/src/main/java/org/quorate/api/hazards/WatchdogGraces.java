@@ -15,8 +15,8 @@ import org.quorate.model.text.Durations;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Families;
-import org.quorate.state.Graces;
+import org.quorate.state.ownership.Families;
+import org.quorate.state.ownership.Graces;
 
 /**
  * Checks graces against watchdogs. The guardian feeds a watchdog through any grace. But nobody feeds it while

@@ -23,7 +23,7 @@ import org.quorate.state.Access;
 import org.quorate.state.Access.Right;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** The calls about tokens and ACLs. */
 record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {

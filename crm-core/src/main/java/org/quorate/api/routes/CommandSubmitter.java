@@ -14,7 +14,7 @@ import org.quorate.api.http.Reply;
 import org.quorate.state.Access.Right;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.TermsChanges;
+import org.quorate.state.ownership.TermsChanges;
 
 /** Submits the commands of callers to the log, if they have the right, and waits for their outcome. */
 final class CommandSubmitter {

@@ -32,14 +32,14 @@ import org.quorate.model.text.Printable;
 import org.quorate.state.Access;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
-import org.quorate.state.FeatureLevel;
-import org.quorate.state.Graces;
 import org.quorate.state.Outcome;
-import org.quorate.state.Owners;
 import org.quorate.state.SameParameters;
-import org.quorate.state.Stopgaps;
-import org.quorate.state.TermsChanges;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.ownership.TermsChanges;
 
 /** The calls that change or validate the configuration. */
 final class EditCalls {

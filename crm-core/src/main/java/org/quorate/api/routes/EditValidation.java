@@ -29,8 +29,8 @@ import org.quorate.model.validation.LiveLimits;
 import org.quorate.model.validation.RoleChecks;
 import org.quorate.model.validation.UnusableAgents;
 import org.quorate.model.validation.Validation;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Validates a configuration by its own rules and by the metadata of this node's agents. */
 final class EditValidation {

@@ -14,8 +14,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
-import org.quorate.state.FeatureLevel;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.Owners;
 
 /** Has another node's daemon run a command of its shell. */
 record ErrandCall(ClusterControl control) {

@@ -16,8 +16,8 @@ import org.quorate.codec.CodecException;
 import org.quorate.membership.HostPort;
 import org.quorate.model.text.IpAddress;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.Voter;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Adds or removes a link in the log. Each daemon binds its new addresses at its next start. */
 record LinksCall(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {

@@ -13,8 +13,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.pacemaker.LocalCluster;
 import org.quorate.pacemaker.Surroundings;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Owners;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.Owners;
 
 /** Gives Pacemaker's commands their view of the cluster. */
 public final class LocalClusters {

@@ -13,7 +13,7 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.model.text.Printable;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Asks every member for the problems of its machine. */
 final class MachinesCall {

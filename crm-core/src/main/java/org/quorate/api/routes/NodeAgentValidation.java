@@ -18,7 +18,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Validates a configuration with the agents of every node that could run each resource. */
 final class NodeAgentValidation {

@@ -22,7 +22,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** The calls about nodes. */
 final class NodeCalls {

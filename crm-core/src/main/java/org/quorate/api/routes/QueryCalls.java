@@ -27,7 +27,7 @@ import org.quorate.history.ActionWords;
 import org.quorate.model.AgentName;
 import org.quorate.model.text.Suggestion;
 import org.quorate.state.ConfigurationChange;
-import org.quorate.state.Owners;
+import org.quorate.state.ownership.Owners;
 
 /** The read-only API calls. */
 final class QueryCalls {

@@ -21,8 +21,8 @@ import org.quorate.model.text.Durations;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.Request;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** One-time requests on a resource, such as a move. A caller can wait for their end. */
 final class ResourceCalls {

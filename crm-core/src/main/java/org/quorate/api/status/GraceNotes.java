@@ -10,8 +10,8 @@ import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.ownership.Graces;
 
 /** What status and commit say of graces, and of resources that have escaped their guardian. */
 public final class GraceNotes {

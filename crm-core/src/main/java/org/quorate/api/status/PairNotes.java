@@ -11,10 +11,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Pairs;
-import org.quorate.state.Stopgaps;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 
 /** What status says of a node without a majority, and of two machines. */
 public final class PairNotes {

@@ -11,7 +11,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Printable;
 import org.quorate.state.Failures;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 import org.quorate.status.ResourceLine;
 
 /** Summarises a resource: where it runs, whether it should, and what failed. */

@@ -14,7 +14,7 @@ import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * Turns an agreed command into alerts, as variables without the prefix {@code CRM_alert_}. Every node

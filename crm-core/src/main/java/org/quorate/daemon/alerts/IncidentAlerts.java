@@ -17,8 +17,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * Follows the incidents apart from the history, which needs a disk. Every node does that, and one sends their

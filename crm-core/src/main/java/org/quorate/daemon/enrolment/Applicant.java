@@ -7,10 +7,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Pairs;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * A machine that wants to join, and what its coming changes.

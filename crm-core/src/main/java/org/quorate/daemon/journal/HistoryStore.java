@@ -22,7 +22,7 @@ import org.quorate.history.PastState;
 import org.quorate.model.Configuration;
 import org.quorate.state.Applied;
 import org.quorate.state.Command;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,7 +9,7 @@ import org.quorate.history.Failovers;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.LossReactions;
 import org.quorate.model.text.Durations;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * What the newest events say: how long each action took when it last succeeded, and the failovers.

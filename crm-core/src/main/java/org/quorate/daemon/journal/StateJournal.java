@@ -12,11 +12,11 @@ import org.quorate.codec.StateCodec;
 import org.quorate.history.AppliedEntry;
 import org.quorate.history.EntryNotes;
 import org.quorate.history.PastState;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.apply.Apply;
 
 /**
  * Stores earlier states. A segment holds a whole state followed by the accepted commands, so a replay

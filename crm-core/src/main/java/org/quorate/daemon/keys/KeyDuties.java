@@ -13,10 +13,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.Keyring;
 import org.quorate.membership.keys.Rotation;
 import org.quorate.state.ClusterState;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
+import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * What the keys need, judged from the state and the keyring.

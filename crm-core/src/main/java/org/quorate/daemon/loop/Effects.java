@@ -33,8 +33,8 @@ import org.quorate.node.Leaving;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.state.ActionId;
-import org.quorate.state.Allowances;
+import org.quorate.state.ownership.Allowances;
+import org.quorate.state.work.ActionId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -33,7 +33,7 @@ import org.quorate.pair.PairEvent;
 import org.quorate.pair.PairState;
 import org.quorate.pair.Sight;
 import org.quorate.state.Command;
-import org.quorate.state.Pairs;
+import org.quorate.state.ownership.Pairs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

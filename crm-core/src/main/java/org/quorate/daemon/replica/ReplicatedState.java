@@ -17,10 +17,10 @@ import org.quorate.membership.AgreedState;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.libc.BoottimeClock;
 import org.quorate.model.Problem;
-import org.quorate.state.Apply;
-import org.quorate.state.ArbiterCommands;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.apply.ArbiterCommands;
 
 /**
  * The cluster state behind the log, with any fields that a newer version wrote. The log's thread changes it,

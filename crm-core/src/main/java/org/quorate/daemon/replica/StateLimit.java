@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.codec.StateCodec;
 import org.quorate.model.Problem;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.apply.Apply;
 
 /**
  * Limits the snapshot size to what the daemon's heap is sized for (bin/quorated). The oldest changes in the

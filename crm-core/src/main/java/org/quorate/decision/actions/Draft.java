@@ -1,9 +1,9 @@
 package org.quorate.decision.actions;
 
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /**
  * An action that is not yet part of a transition. Drafts are equal by identity, because the same work can

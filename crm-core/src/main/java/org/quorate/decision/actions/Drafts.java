@@ -7,7 +7,7 @@ import java.util.Map;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** An index of drafts by resource and by fencing target. */
 public final class Drafts {

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.decision.fencing.FencePlan;
+import org.quorate.decision.fencing.FenceVerdict;
+import org.quorate.decision.situation.History;
 import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.decision.fencing.FencePlan;
-import org.quorate.decision.fencing.FenceVerdict;
-import org.quorate.decision.situation.History;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** Creates the actions that policy's plan lacks: fencing, and those of removed resources. */
 public final class Recovery {
@@ -130,7 +130,7 @@ public final class Recovery {
         return situation.node(node).filter(view -> view.availability().isManaged()).isPresent();
     }
 
-    private static boolean isStop(org.quorate.state.Action action) {
+    private static boolean isStop(org.quorate.state.work.Action action) {
         return action.work() instanceof Work.Run run && run.task() == Work.Task.STOP;
     }
 

@@ -8,12 +8,12 @@ import org.quorate.cib.Cib;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.cib.TicketCib;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
-import org.quorate.decision.situation.Situation;
-import org.quorate.state.Claims;
+import org.quorate.state.ownership.Claims;
 
 /**
  * Writes a situation as a CIB for {@code policy}. The scheduler decides on fencing itself. So fencing is

@@ -23,7 +23,7 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Layouts;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.validation.Validation;
-import org.quorate.state.FeatureLevel;
+import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * Rewrites the configuration so that {@code policy} reads it as the daemon does. Defaults are filled in,

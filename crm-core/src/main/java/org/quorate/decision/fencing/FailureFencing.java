@@ -14,10 +14,10 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.state.Activity;
-import org.quorate.state.Pairs;
-import org.quorate.state.Reason;
 import org.quorate.state.Refusals;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /**
  * Finds the members to fence for a failure with {@code on-fail=fence}, which is the default for a stop. A

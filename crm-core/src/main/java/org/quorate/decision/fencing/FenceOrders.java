@@ -11,7 +11,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /** Builds the request to the fence devices for one fence action. */
 public final class FenceOrders {

@@ -21,15 +21,15 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.rules.BooleanWords;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
-import org.quorate.state.Graces;
 import org.quorate.state.Guard;
-import org.quorate.state.Maintenance;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.FenceKind;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.FenceKind;
 
 /**
  * The nodes that must be fenced, and whether fencing each is possible.

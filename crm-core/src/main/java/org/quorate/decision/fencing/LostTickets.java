@@ -12,7 +12,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.edit.Tickets;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Handles {@code loss-policy=fence}: when a ticket is lost, the nodes that run its resources are fenced. */
 final class LostTickets {

@@ -19,15 +19,15 @@ import org.quorate.model.text.Durations;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.FabricFencing;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Graces;
-import org.quorate.state.Maintenance;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.work.Work;
 
 /** How one node of a pair fences the other without the log (docs/design/pair.md). */
 public final class Shots {

@@ -12,12 +12,12 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Graces;
-import org.quorate.state.Maintenance;
-import org.quorate.state.OtherOwner;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Decides whether a resource may start on a node although it has other possible owners

@@ -7,8 +7,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.Graces;
 
 /** Finds the lost nodes that are in their grace, or may still run a resource that only fencing ends. */
 public final class Unclean {

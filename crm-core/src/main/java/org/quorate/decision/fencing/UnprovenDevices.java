@@ -13,8 +13,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
 
 /** Tells the operator of the fence devices that are configured but give no {@link FencingProof}. */
 public final class UnprovenDevices {

@@ -7,9 +7,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.quorate.model.Configuration;
 import org.quorate.rules.ClusterOptions;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.Work;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 
 /**
  * Applies {@code batch-limit} and {@code migration-limit}. There is one lane per action that may run at once,

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.ordering.Edge.Strength;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
 
 /**
  * Gives new actions their numbers: after all their prerequisites, otherwise in the order of the drafts. Where

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.quorate.agent.Urgency;
 import org.quorate.membership.NodeName;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
 
 /** Chooses the actions of a large plan that go into the next transition. The rest follow in later ones. */
 public final class Portion {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.pcollections.TreePVector;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Score;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * A node that a resource could run on.

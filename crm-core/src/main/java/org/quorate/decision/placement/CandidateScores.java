@@ -21,7 +21,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Turns policy's node scores for a resource into candidates, with reasons that name the user's configuration.

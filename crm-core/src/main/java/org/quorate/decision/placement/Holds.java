@@ -2,16 +2,16 @@ package org.quorate.decision.placement;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.FailureResponse;
+import org.quorate.decision.situation.Observed;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.rules.ResourceOptions.MultipleActive;
-import org.quorate.decision.situation.Availability;
-import org.quorate.decision.situation.Observed;
-import org.quorate.decision.situation.FailureResponse;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
 import org.quorate.state.Activity;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Why a resource is left alone: maintenance, unmanaged, or blocked by a failure. */
 public final class Holds {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Where a resource should run.

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
+import org.quorate.decision.placement.Placement.Choice;
+import org.quorate.decision.situation.FailureResponse;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.decision.placement.Placement.Choice;
-import org.quorate.decision.situation.FailureResponse;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Reports where {@code policy} assigned each resource, and why. */
 public final class Placements {

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.situation.Situation;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Action;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Holds a new plan to what the instances of a clone have been told. The DC decides again in the middle of a

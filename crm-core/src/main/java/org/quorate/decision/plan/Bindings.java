@@ -6,7 +6,7 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Order;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Finds the group or constraint by which one resource depends on another, as a reason for the operator. */
 public final class Bindings {

@@ -17,11 +17,11 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
-import org.quorate.state.Claims;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Checks whether each new claim, a start or promotion that makes an owner, may be scheduled now

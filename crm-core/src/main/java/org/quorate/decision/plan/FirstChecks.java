@@ -23,8 +23,8 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.Run;
 
 /** Finds the node attributes that decide a placement and are about to get their first value on a node. */
 public final class FirstChecks {

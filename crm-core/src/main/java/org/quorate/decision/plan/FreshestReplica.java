@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
 import org.quorate.decision.cib.Restraints;
 import org.quorate.decision.plan.Planner.Denied;
 import org.quorate.decision.plan.Planner.Round;
 import org.quorate.decision.plan.Replicas.Gap;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /**
  * Steers a promotion to the node that lacks the least data (docs/replication.md). Only policy knows which

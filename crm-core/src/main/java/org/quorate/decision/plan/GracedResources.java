@@ -11,12 +11,12 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Graces;
-import org.quorate.state.Maintenance;
 import org.quorate.state.ResourceOnNode;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.work.Work;
 
 /**
  * The resources that probably still run on a lost node that has a grace. Policy sees them as stopped, and

@@ -13,12 +13,12 @@ import org.quorate.decision.ordering.Edge.Strength;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.CloneFacts;
-import org.quorate.state.ActionId;
-import org.quorate.state.Claims;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Adds the orderings that policy's plan lacks. An action in flight comes before any new action of the same

@@ -12,9 +12,9 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
-import org.quorate.state.Claims;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Finds the starts that need the capacity of a frozen resource. Policy gives capacity away by priority, and

@@ -8,8 +8,8 @@ import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Keeps the post-notifications of actions in flight. A plan that counts such an action as done has no

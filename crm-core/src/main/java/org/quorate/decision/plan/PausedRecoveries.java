@@ -12,7 +12,7 @@ import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Holds back a planned start during a {@link RecoveryPause}. The resource is kept off all nodes meanwhile, so

@@ -1,20 +1,14 @@
 package org.quorate.decision.plan;
 
-import java.util.HashSet;
-import org.quorate.decision.situation.ResourceView;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
-import org.quorate.policy.Plan;
-import org.quorate.policy.Policy;
-import org.quorate.policy.cluster.Cluster;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.actions.Recovery;
 import org.quorate.decision.cib.PlanCib;
@@ -23,14 +17,20 @@ import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.plan.ClaimCheck.Denial;
 import org.quorate.decision.plan.ClaimCheck.Term;
+import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.Claims;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.policy.Plan;
+import org.quorate.policy.Policy;
+import org.quorate.policy.cluster.Cluster;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 import org.quorate.transition.Readiness;
 
 /**

@@ -7,9 +7,9 @@ import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * A resource that has failed is left as it is while a daemon restarts beside one of its copies. Policy counts

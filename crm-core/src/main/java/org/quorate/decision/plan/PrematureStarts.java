@@ -1,23 +1,5 @@
 package org.quorate.decision.plan;
 
-import org.quorate.state.Work;
-import org.quorate.model.Constraint;
-import org.quorate.decision.plan.Planner.Denied;
-import org.quorate.model.Claim;
-import org.quorate.model.Role;
-import org.quorate.rules.ResourceOptions.Control;
-import java.util.stream.Collectors;
-import org.quorate.decision.actions.Draft;
-import org.quorate.decision.actions.Drafts;
-import org.quorate.decision.plan.FirstChecks.Expected;
-import org.quorate.decision.situation.Availability;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
-import org.quorate.model.ResourceId;
-import org.quorate.state.Claims;
-import org.quorate.state.NodeStatus;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +8,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.actions.Drafts;
+import org.quorate.decision.plan.FirstChecks.Expected;
+import org.quorate.decision.plan.Planner.Denied;
+import org.quorate.decision.situation.Availability;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
+import org.quorate.model.Claim;
+import org.quorate.model.Constraint;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.rules.ResourceOptions.Control;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Finds the starts and promotions whose node is not decided yet, so that a resource is placed once. Resources

@@ -3,16 +3,16 @@ package org.quorate.decision.plan;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Order;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.ResourceOptions.Control;
-import org.quorate.decision.actions.Draft;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.decision.situation.Situation;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Keeps a resource from being stopped or demoted under a dependent on the same node. This applies if the

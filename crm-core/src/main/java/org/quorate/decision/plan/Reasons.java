@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
-import org.quorate.policy.Plan;
 import org.quorate.decision.situation.NodeView;
 import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.policy.Plan;
 import org.quorate.state.Activity;
-import org.quorate.state.Reason;
 import org.quorate.state.Request;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Finds the reason for an action. It refines the reason from {@code policy} with facts that policy lacks: the

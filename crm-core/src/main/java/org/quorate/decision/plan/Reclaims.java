@@ -18,9 +18,9 @@ import org.quorate.model.Operation;
 import org.quorate.model.Role;
 import org.quorate.rules.ResourceOptions.Control;
 import org.quorate.rules.ResourceOptions.MultipleActive;
-import org.quorate.state.Reason;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Lets the instance that stays claim its clients again, after an at-least-one resource ran twice

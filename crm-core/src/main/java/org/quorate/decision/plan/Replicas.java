@@ -10,12 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.quorate.membership.NodeName;
-import org.quorate.model.DataPosition;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
+import org.quorate.membership.NodeName;
+import org.quorate.model.DataPosition;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** The data positions of the nodes for one promotable resource, and what a promotion would lose. */
 final class Replicas {

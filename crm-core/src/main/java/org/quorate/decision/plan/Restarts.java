@@ -7,8 +7,8 @@ import org.quorate.decision.actions.Draft;
 import org.quorate.decision.plan.ClaimCheck.Denial;
 import org.quorate.decision.plan.ClaimCheck.Term;
 import org.quorate.decision.situation.Situation;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Keeps a restarting instance from being promoted on a score that its agent withdraws when it stops.

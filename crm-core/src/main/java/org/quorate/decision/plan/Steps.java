@@ -13,22 +13,22 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.ordering.Edge.Strength;
+import org.quorate.decision.situation.NodeView;
+import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.Plan;
-import org.quorate.decision.actions.Draft;
-import org.quorate.decision.ordering.Edge;
-import org.quorate.decision.ordering.Edge.Strength;
-import org.quorate.decision.situation.NodeView;
-import org.quorate.decision.situation.Situation;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Turns the steps of a plan into work for nodes. A step that matches an action in flight becomes that action.

@@ -6,13 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.membership.NodeName;
-import org.quorate.model.ResourceId;
-import org.quorate.model.Role;
-import org.quorate.policy.Policy;
-import org.quorate.policy.cluster.Cluster;
-import org.quorate.policy.cluster.Node;
-import org.quorate.policy.cluster.Primitive;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.cib.PlanCib;
 import org.quorate.decision.cib.Restraints;
@@ -21,9 +14,16 @@ import org.quorate.decision.situation.History;
 import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
+import org.quorate.model.Role;
+import org.quorate.policy.Policy;
+import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.Node;
+import org.quorate.policy.cluster.Primitive;
 import org.quorate.state.Activity;
 import org.quorate.state.Request;
-import org.quorate.state.Work.Run;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Finds moves that would not last. With contradictory constraints the empty node can score higher every time,

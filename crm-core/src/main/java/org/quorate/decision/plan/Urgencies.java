@@ -1,20 +1,20 @@
 package org.quorate.decision.plan;
 
-import org.quorate.decision.plan.Planner.Denied;
-import org.quorate.agent.Urgency;
-import org.quorate.decision.plan.Planner.Planned;
-import org.quorate.decision.situation.ResourceView;
-import org.quorate.model.ResourceId;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
-import org.quorate.state.PossibleOwner;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import org.quorate.agent.Urgency;
+import org.quorate.decision.plan.Planner.Denied;
+import org.quorate.decision.plan.Planner.Planned;
+import org.quorate.decision.situation.ResourceView;
+import org.quorate.model.ResourceId;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Gives each action its {@link Urgency}, so that a start or recovery waits only for what it depends on. An

@@ -13,9 +13,9 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
-import org.quorate.state.MonitorFailure;
-import org.quorate.state.Owners;
 import org.quorate.state.Terms;
+import org.quorate.state.apply.MonitorFailure;
+import org.quorate.state.ownership.Owners;
 
 /**
  * What a drill would do.

@@ -11,7 +11,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * What becomes of a service: of a resource, group or clone that serves now.

@@ -11,9 +11,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Predicts what a command would do to running resources, and how long their service would be interrupted. */
 public final class Forecast {

@@ -12,23 +12,23 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Role;
 import org.quorate.model.options.QuorumLoss;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Maintenance;
 import org.quorate.state.Outcome;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
-import org.quorate.state.Reason;
-import org.quorate.state.Stopgaps;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
 import org.quorate.state.Warrant;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /** What the remaining nodes of a rehearsal do when they are no majority (docs/design/pair.md). */
 record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {

@@ -15,18 +15,18 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.policy.play.Player.Failure;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Graces;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.Transition;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Transition;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
 
 /**
  * Plays the cluster's next transitions on a copy of its state. Agents and fence devices succeed unless a

@@ -14,14 +14,14 @@ import org.quorate.model.text.EnumWords;
 import org.quorate.policy.Plan;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
-import org.quorate.state.Action;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
-import org.quorate.state.Work;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /** Sums the actions of a rehearsal up as a plan. */
 final class RehearsedPlan {

@@ -22,7 +22,7 @@ import org.quorate.policy.play.ClusterSummary.Shown;
 import org.quorate.policy.play.Simulation;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Presents a rehearsal in the form that the simulation of a file has. */
 public final class RehearsedSimulation {

@@ -16,11 +16,11 @@ import org.quorate.policy.play.WhatIf;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
-import org.quorate.state.FeatureLevel;
-import org.quorate.state.MonitorFailure;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
 import org.quorate.state.Voter;
+import org.quorate.state.apply.MonitorFailure;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Turns an operator's what-if into the commands that the log would get. */
 public final class Suppositions {

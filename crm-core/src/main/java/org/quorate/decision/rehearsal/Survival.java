@@ -26,14 +26,14 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.policy.play.WhatIf;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Owners;
-import org.quorate.state.Pairs;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
+import org.quorate.state.work.Work;
 
 /**
  * Rehearses losses on the cluster as it is. Losses with the same consequences are played once. Not

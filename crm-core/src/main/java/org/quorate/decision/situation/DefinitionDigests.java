@@ -12,7 +12,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
-import org.quorate.state.Work;
+import org.quorate.state.work.Work;
 
 /**
  * Detects operations that ran with an outdated definition. A node records the result of {@link #of} in each

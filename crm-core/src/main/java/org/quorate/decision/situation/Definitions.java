@@ -2,11 +2,11 @@ package org.quorate.decision.situation;
 
 import java.util.Set;
 import java.util.TreeSet;
-import org.quorate.state.Action;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
 
 /** Checks whether operations on a node ran with an outdated definition. */
 public final class Definitions {

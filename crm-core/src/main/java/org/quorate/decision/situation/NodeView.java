@@ -4,7 +4,7 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.NodeStatus.Isolation;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * A node that can run resources. Arbiters have no view.

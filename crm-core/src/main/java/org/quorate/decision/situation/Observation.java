@@ -15,15 +15,15 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.rules.ResourceOptions.MultipleActive;
 import org.quorate.rules.ResourceOptions.Recovery;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Reason;
 import org.quorate.state.ResourceOnNode;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** Reads the history of a resource as if the actions in flight had succeeded. */
 final class Observation {

@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.quorate.model.Role;
-import org.quorate.state.Action;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.work.Action;
 
 /**
  * A resource on a member node, as it will be when its actions in flight have succeeded.

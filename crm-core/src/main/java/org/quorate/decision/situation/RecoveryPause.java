@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Failures;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * The wait before a resource that keeps failing on a node starts there again. The first {@link #IMMEDIATE}

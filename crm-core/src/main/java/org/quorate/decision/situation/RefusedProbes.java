@@ -17,9 +17,9 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Failures;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Reason;
 import org.quorate.state.Refusals;
-import org.quorate.state.Work;
+import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /**
  * Keeps a resource off the nodes where its probe said "not installed" or "invalid parameter". The exception

@@ -14,10 +14,10 @@ import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.state.Action;
 import org.quorate.state.ClusterState;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Reason;
 import org.quorate.transition.Readiness;
-import org.quorate.state.Reason;
 
 /**
  * The input of a decision, indexed once.

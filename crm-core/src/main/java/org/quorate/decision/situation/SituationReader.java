@@ -19,16 +19,16 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.rules.ResourceOptions.MultipleActive;
 import org.quorate.rules.ResourceOptions.Recovery;
-import org.quorate.state.Action;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Failures;
-import org.quorate.state.Locks;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
-import org.quorate.state.Reason;
 import org.quorate.state.Request;
+import org.quorate.state.ownership.Locks;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Reason;
 
 /** Reads a {@link Situation} from a state. */
 final class SituationReader {

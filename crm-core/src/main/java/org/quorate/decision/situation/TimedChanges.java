@@ -9,9 +9,9 @@ import org.quorate.model.text.Durations;
 import org.quorate.rules.DateRules;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
-import org.quorate.state.Locks;
 import org.quorate.state.Refusals;
 import org.quorate.state.Request;
+import org.quorate.state.ownership.Locks;
 
 /**
  * Finds the changes that time alone causes. Failures expire, pauses, moves and shutdown locks end, dampened

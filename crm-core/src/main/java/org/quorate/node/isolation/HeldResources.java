@@ -16,10 +16,10 @@ import org.quorate.node.isolation.Hold.Holding;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Maintenance;
-import org.quorate.state.OtherOwner;
-import org.quorate.state.Work.Run;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * The resources that a node runs or may run, according to the log and to its own actions.

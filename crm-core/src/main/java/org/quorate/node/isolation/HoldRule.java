@@ -11,13 +11,13 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.options.QuorumLoss;
 import org.quorate.node.isolation.Hold.Holding;
 import org.quorate.state.Activity;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Chooses the terms of a member's holds (docs/design/terms.md). With graces they follow the terms

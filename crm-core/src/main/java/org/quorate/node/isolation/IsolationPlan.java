@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Work.Task;
+import org.quorate.state.work.Work.Task;
 
 /**
  * The agent calls that release some resources.

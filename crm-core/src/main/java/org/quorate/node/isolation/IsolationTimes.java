@@ -6,10 +6,10 @@ import java.time.Duration;
 import org.quorate.membership.Timings;
 import org.quorate.model.Configuration;
 import org.quorate.node.isolation.Hold.Offsets;
-import org.quorate.state.Graces;
 import org.quorate.state.Guard;
-import org.quorate.state.Owners;
 import org.quorate.state.Terms;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Owners;
 
 /** Turns terms into the deadlines of a hold. All points in time are nanoseconds on CLOCK_BOOTTIME. */
 public final class IsolationTimes {

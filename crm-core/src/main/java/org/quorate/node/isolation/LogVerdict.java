@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.state.Activity;
-import org.quorate.state.Graces;
-import org.quorate.state.Work.Task;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.work.Work.Task;
 
 /** What the log says of a resource that is held over (docs/design/terms.md). */
 public enum LogVerdict {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.HistoryEntry;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
@@ -19,7 +19,7 @@ import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Compares running resources with the current configuration. Changed parameters cause a restart, a reload if

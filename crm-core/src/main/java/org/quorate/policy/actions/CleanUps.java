@@ -1,7 +1,7 @@
 package org.quorate.policy.actions;
 
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
@@ -10,7 +10,7 @@ import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Creates the actions that delete histories, cancel recurring operations and clear fail counts. */
 public final class CleanUps {

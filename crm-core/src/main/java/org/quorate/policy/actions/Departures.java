@@ -1,10 +1,10 @@
 package org.quorate.policy.actions;
 
 import java.util.Optional;
+import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.BanReason;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Finds why a primitive cannot stay on a node. The result is empty if another node merely scores higher. */
 final class Departures {

@@ -2,12 +2,12 @@ package org.quorate.policy.actions;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Creates the pseudo actions of a clone or bundle: start, running, stop, stopped and so on. */
 final class InstancePoints {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.OperationSpec;
 import org.quorate.policy.cluster.Ordering;
@@ -17,7 +17,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Schedules the recurring operations of a primitive. Those for its next role run on its next node. Those for

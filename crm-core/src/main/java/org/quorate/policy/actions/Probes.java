@@ -23,7 +23,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Probes each resource on each node where its state is unknown, before the resource starts anywhere. */
 public final class Probes {

@@ -2,14 +2,14 @@ package org.quorate.policy.actions;
 
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Creates the actions of resources. Each request checks again whether the action is runnable: its node must

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Creates the actions that take one primitive from its current node and role to the next.

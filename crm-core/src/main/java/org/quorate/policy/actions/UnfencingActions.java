@@ -1,15 +1,15 @@
 package org.quorate.policy.actions;
 
 import java.util.EnumSet;
-import org.quorate.policy.faults.FenceActions;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
+import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Schedules unfencing, which restores a node's access before a resource there needs it. */
 public final class UnfencingActions {

@@ -2,7 +2,7 @@ package org.quorate.policy.cluster;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Finds why a primitive is banned from a node. It prefers other reasons to colocations. */
 public final class BanReason {

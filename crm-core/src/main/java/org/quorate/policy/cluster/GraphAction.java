@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.text.TextMap;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** A possible action: an operation of an agent, an action on a node, or a pseudo action. */
 public final class GraphAction {

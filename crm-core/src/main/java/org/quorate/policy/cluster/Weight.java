@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.quorate.model.Score;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** The score of a resource on one node, with the reasons for it. */
 public final class Weight {

@@ -6,7 +6,7 @@ import org.quorate.policy.cluster.Options.NoQuorum;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Marks nodes for fencing, and checks whether they can be fenced. */
 public final class FenceMarks {

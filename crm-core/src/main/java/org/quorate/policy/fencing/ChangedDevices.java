@@ -11,7 +11,7 @@ import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Unfences nodes again when the parameters of their unfencing devices have changed. */
 final class ChangedDevices {

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Fences unclean nodes, shuts down leaving nodes, and unfences nodes whose devices changed. The DC goes last,

@@ -4,16 +4,16 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.policy.actions.Notifications;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Orders actions after the fencing of a node. Stops and demotes on that node are not executed, because the

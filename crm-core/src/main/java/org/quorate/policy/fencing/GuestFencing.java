@@ -2,14 +2,14 @@ package org.quorate.policy.fencing;
 
 import java.util.EnumSet;
 import java.util.Optional;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Fences a guest node by stopping its container. The fencing is a pseudo action, and other actions are

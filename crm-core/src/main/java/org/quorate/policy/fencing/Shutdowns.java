@@ -1,13 +1,13 @@
 package org.quorate.policy.fencing;
 
 import java.util.EnumSet;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Schedules the clean shutdown of a node. Its resources stop first. */
 final class Shutdowns {

@@ -1,12 +1,12 @@
 package org.quorate.policy.ordering;
 
 import org.quorate.model.Role;
+import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.GraphAction.Flag;
-import org.quorate.policy.cluster.Colocation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Blocks the dependents of mandatory colocations when the primary cannot start or be promoted. */
 final class BlockedColocations {

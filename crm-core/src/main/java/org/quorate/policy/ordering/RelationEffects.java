@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Applies one relation of an ordering to its two actions, whatever kind of resource they belong to. */
 final class RelationEffects {

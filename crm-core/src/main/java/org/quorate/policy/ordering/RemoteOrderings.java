@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.model.Role;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Ordering.End;
@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Orders actions on a remote or guest node after the start of its connection and before its stop. If that is

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.quorate.policy.cluster.BanReason;
+import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.GraphAction.Flag;
-import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Group;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Ordering;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.Relation;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Finds the reason for an action. It is the reason recorded when the action became required, else the usual

@@ -7,17 +7,17 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.model.Role;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
-import org.quorate.policy.cluster.GraphAction;
-import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.ActiveNode;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.GraphAction.Flag;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceActions;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Builds the transition summary: which nodes are fenced, and which resources start, move or change role. */
 final class Changes {

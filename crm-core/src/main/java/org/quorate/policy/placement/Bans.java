@@ -5,7 +5,7 @@ import org.quorate.model.Score;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Bans a resource and its descendants from nodes, with a reason. */
 final class Bans {

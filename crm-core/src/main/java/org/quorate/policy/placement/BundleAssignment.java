@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Assigns a bundle: first the containers, then their addresses and connections, then the inner resource. */
 final class BundleAssignment {

@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Computes the role limits and node scores of each resource by itself, before colocations apply. */
 public final class Candidates {

@@ -13,7 +13,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.placement.ColocationLists.End;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Applies utilization. It bans a resource from nodes that lack capacity for it and for the resources that

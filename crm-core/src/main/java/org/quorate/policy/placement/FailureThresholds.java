@@ -7,7 +7,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FailCounts;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Bans a resource from a node where it has failed migration-threshold times, until the failures are cleared.

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Spreads the instances of a clone, or the containers of a bundle, over the nodes. The first pass keeps

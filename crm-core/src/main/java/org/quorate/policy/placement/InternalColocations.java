@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Adds the implicit colocations: between group members, of a bundle's address with its container, and of a

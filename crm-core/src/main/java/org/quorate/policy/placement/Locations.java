@@ -14,7 +14,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.cluster.Weight.Discovery;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Adds the scores of location constraints to the weights of their resources and the descendants. */
 final class Locations {

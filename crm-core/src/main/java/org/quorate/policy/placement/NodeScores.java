@@ -4,7 +4,7 @@ import java.util.Map;
 import org.quorate.model.Score;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** A working copy of node scores. Changes to it do not affect the weights that it came from. */
 final class NodeScores {

@@ -2,8 +2,8 @@ package org.quorate.policy.placement;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
@@ -17,7 +17,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Applies a colocation to its dependent, given the primary's node. It changes the dependent's node scores, or

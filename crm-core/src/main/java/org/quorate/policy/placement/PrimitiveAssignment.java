@@ -14,12 +14,11 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.faults.FenceMarks;
+import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
-import org.quorate.policy.placement.AssignmentRecorder.OnFailure;
 import org.quorate.policy.placement.NodeOrder.Strategy;
-import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Assigns one primitive. It applies the mandatory colocations, then the optional ones, then takes the best

@@ -16,7 +16,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Weight;
 import org.quorate.policy.placement.ColocatedPreferences.Option;
 import org.quorate.policy.placement.ColocationLists.End;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Chooses the instances of a promotable clone to promote. The best promotion scores win, after locations and

@@ -12,7 +12,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Reads promotion scores: the node attributes {@code master-NAME} that agents set. */
 final class PromotionScores {

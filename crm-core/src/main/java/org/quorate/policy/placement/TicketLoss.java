@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.TicketConstraint;
 import org.quorate.policy.cluster.TicketConstraint.LossPolicy;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Handles tickets that are revoked or on standby (Pacemaker Explained, "Multi-Site Clusters and Tickets").

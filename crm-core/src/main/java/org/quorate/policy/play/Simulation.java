@@ -10,7 +10,7 @@ import org.quorate.policy.Policy;
 import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.play.ClusterSummary.NodeState;
 import org.quorate.policy.play.Player.Failure;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * A decision and its simulated outcome.

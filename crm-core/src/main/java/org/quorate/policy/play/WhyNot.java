@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.model.OptionKind;
-import org.quorate.policy.cluster.GraphAction;
+import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.Clone;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Options;
 import org.quorate.policy.cluster.Primitive;
-import org.quorate.policy.cluster.BanReason;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Why resources do not run after a transition, or none of their instances is promoted. */
 final class WhyNot {

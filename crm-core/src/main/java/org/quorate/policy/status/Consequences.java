@@ -3,15 +3,15 @@ package org.quorate.policy.status;
 import java.util.Set;
 import org.quorate.model.Role;
 import org.quorate.policy.actions.ResourceActions;
-import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Cluster;
+import org.quorate.policy.cluster.GraphAction;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
 import org.quorate.policy.faults.FenceMarks;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Applies the findings for a resource on a node. It marks the resource as active, known or failed, and marks

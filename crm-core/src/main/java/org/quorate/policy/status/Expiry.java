@@ -17,7 +17,7 @@ import org.quorate.policy.faults.FailCounts;
 import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.operation.Digests;
 import org.quorate.policy.operation.OperationSettings;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Finds failures that no longer count, because failure-timeout has passed or the parameters have changed. */
 final class Expiry {

@@ -15,7 +15,7 @@ import org.quorate.policy.cluster.Node.Flag;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Reads the resource histories of all nodes. A remote node's history counts only after another node's history

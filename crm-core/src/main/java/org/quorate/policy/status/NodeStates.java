@@ -13,7 +13,7 @@ import org.quorate.policy.faults.FenceActions;
 import org.quorate.policy.faults.FenceMarks;
 import org.quorate.policy.input.NvSets;
 import org.quorate.rules.BooleanWords;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /**
  * Determines which cluster nodes are online and which must be fenced. For remote nodes it reads only whether

@@ -2,7 +2,6 @@ package org.quorate.policy.status;
 
 import org.quorate.cib.Element;
 import org.quorate.model.Role;
-import org.quorate.policy.operation.OperationSettings;
 import org.quorate.policy.actions.ResourceActions;
 import org.quorate.policy.cluster.Bundle;
 import org.quorate.policy.cluster.Cluster;
@@ -14,7 +13,8 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.policy.operation.OperationSettings;
+import org.quorate.state.work.Reason;
 
 /** Reads recorded operations one by one, to find the resource's role and the failures that count. */
 final class OperationHistory {

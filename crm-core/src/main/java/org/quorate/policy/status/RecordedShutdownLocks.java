@@ -9,7 +9,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.Task;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Reads shutdown locks. They tie a resource to a cleanly shut down node until they expire. */
 final class RecordedShutdownLocks {

@@ -10,7 +10,7 @@ import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.input.ResourceUnpacker;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Creates a resource for each history of a removed resource (an orphan), so that it can be stopped. */
 record RemovedResources(Cluster cluster) {

@@ -8,7 +8,7 @@ import org.quorate.policy.cluster.Primitive;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
 import org.quorate.policy.cluster.ScheduledResource.MultipleActive;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Marks a resource and its parents as active on a node, and applies multiple-active. */
 final class RunningOn {

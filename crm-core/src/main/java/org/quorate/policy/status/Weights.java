@@ -5,7 +5,7 @@ import org.quorate.policy.cluster.Cluster;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.Weight;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** Adjusts the node weights of resources while the status section is read. */
 final class Weights {

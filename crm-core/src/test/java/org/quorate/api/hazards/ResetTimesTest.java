@@ -11,13 +11,13 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.NvSet;
-import org.quorate.state.Apply;
 import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Traits;
+import org.quorate.state.apply.Apply;
 
 class ResetTimesTest {
 

@@ -15,14 +15,14 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Apply;
 import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Traits;
+import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.FeatureLevel;
 
 class WatchdogGracesTest {
 

@@ -19,7 +19,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.state.Access;
-import org.quorate.state.Reason;
+import org.quorate.state.work.Reason;
 
 /** The base of tests that call the API routes of a fake daemon, without a socket. */
 public abstract class RoutesFixture {

@@ -16,9 +16,9 @@ import org.quorate.membership.ThreadPriority;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
-import org.quorate.state.ActionId;
 import org.quorate.state.Activity;
 import org.quorate.state.OpRecord;
+import org.quorate.state.work.ActionId;
 import org.quorate.status.Assessment;
 
 /** Tests the status and the other read-only calls. */

@@ -12,9 +12,9 @@ import org.quorate.api.status.StatusMaking;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
-import org.quorate.state.Apply;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
+import org.quorate.state.apply.Apply;
 
 /** What commits and the status say of agents that cannot do their job in this cluster. */
 class UnfitAgentsTest {

@@ -18,8 +18,8 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 import org.quorate.state.Command;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** A node's attributes reach the agreed state despite new incarnations and failed submissions. */
 class AttributeKeeperTest {

@@ -15,11 +15,11 @@ import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.Apply;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.apply.Apply;
 
 /** The state stays within its size limit: old changes are dropped, and oversized commands are refused. */
 class StateLimitTest {

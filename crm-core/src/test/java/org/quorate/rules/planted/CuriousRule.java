@@ -1,6 +1,6 @@
 package org.quorate.rules.planted;
 
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * Deliberately makes {@code rules} depend on {@code state}, which is forbidden. Only the architecture test

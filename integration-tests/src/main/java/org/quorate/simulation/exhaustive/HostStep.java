@@ -35,9 +35,9 @@ import org.quorate.simulation.exhaustive.Host.DaemonState;
 import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.HostStepCache.Sent;
-import org.quorate.state.ActionId;
-import org.quorate.state.FeatureLevel;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.ActionId;
 
 /** Processes one event on one host, with the minimal wiring of a daemon. */
 final class HostStep extends HostSite {

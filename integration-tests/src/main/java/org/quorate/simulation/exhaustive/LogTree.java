@@ -12,7 +12,7 @@ import org.quorate.simulation.exhaustive.Agreed.Content;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.MembershipFacts;
+import org.quorate.state.ownership.MembershipFacts;
 
 /** The tree of all reachable logs. The log is assumed to be correct, and each entry is applied once. */
 final class LogTree {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.state.ActionId;
+import org.quorate.state.work.ActionId;
 
 /**
  * The state of a machine that survives its daemon.

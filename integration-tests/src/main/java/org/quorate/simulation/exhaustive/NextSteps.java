@@ -15,12 +15,12 @@ import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.LocalEvent.Ending;
 import org.quorate.simulation.exhaustive.SearchState.Spent;
-import org.quorate.state.Claims;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Graces;
 import org.quorate.state.NodeStatus.Kind;
-import org.quorate.state.Work;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Graces;
+import org.quorate.state.work.Work;
 
 /** Generates the possible next steps. An undelivered message is lost; a host that takes no step is paused. */
 final class NextSteps {

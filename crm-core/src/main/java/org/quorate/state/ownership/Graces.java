@@ -1,0 +1,181 @@
+package org.quorate.state.ownership;
+
+import static org.quorate.model.text.Durations.longer;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Configuration;
+import org.quorate.model.NvSet;
+import org.quorate.model.ResourceId;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.text.Durations;
+import org.quorate.state.Applied;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.Position;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.work.Action;
+import org.quorate.state.work.Work;
+import org.quorate.state.work.Work.Run;
+
+/**
+ * The graces of lost owners: when they begin and end, and what is given back (docs/design/terms.md). The
+ * state has no clock, so a member times a grace and reports it with {@link Command.SilenceNoted}.
+ */
+public final class Graces {
+
+    /** The grace under fencing and under a watchdog, and the shortest silence for which a node is fenced. */
+    public static final Duration DEFAULT = Duration.ofSeconds(5);
+    private static final Duration LONGEST = Duration.ofMinutes(10);
+
+    private Graces() {}
+
+    /** Whether graces should be turned on unasked: no node has run an earlier release with resources. */
+    public static boolean areDue(ClusterState state) {
+        return !state.hasGraces() && !state.nodes().isEmpty() && FeatureLevel.of(state) >= FeatureLevel.GRACES
+                && isNew(state);
+    }
+
+    /** Whether nothing was ever configured, or no daemon was ever restarted. */
+    public static boolean isNew(ClusterState state) {
+        return state.cib().version() == 0
+                || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
+    }
+
+    public static Applied turnedOn(ClusterState state) {
+        if (state.hasGraces()) {
+            return Applied.duplicate(state);
+        }
+        var old = FeatureLevel.below(state, FeatureLevel.GRACES);
+        if (!old.isEmpty()) {
+            return Applied.refused(state, "graces", "need this version on every node; upgrade " + old);
+        }
+        var position = state.position();
+        return Applied.relevant(
+                state.withPosition(new Position(position.index(), position.relevant(), position.index())));
+    }
+
+    /** The option {@code quorum-grace}: how long a node without quorum keeps what nobody can take from it. */
+    public static Duration withoutQuorum(Configuration configuration) {
+        return Durations.parse(OptionCatalog.property(configuration, "quorum-grace"))
+                .map(Graces::withinLimits).orElse(Duration.ZERO);
+    }
+
+    static Duration withinLimits(Duration grace) {
+        return grace.compareTo(LONGEST) > 0 ? LONGEST : longer(grace, Duration.ZERO);
+    }
+
+    /** Whether the members that stay are no majority, because others leave or restart. */
+    public static boolean isQuorumGivenUp(ClusterState state) {
+        var voters = state.voters().areKnown() ? state.voters().names() : state.nodes().keySet();
+        long staying = voters.stream().map(name -> state.nodes().get(name))
+                .filter(node -> node != null && node.presence() == Presence.MEMBER).count();
+        return staying <= voters.size() / 2;
+    }
+
+    /** Whether the owner's node is away, and no other node may claim the resource yet. */
+    public static boolean protects(ClusterState state, PossibleOwner owner) {
+        return owner.terms().silence().compareTo(owner.terms().grace()) < 0 && isAway(state, owner.node());
+    }
+
+    /** Whether a node that is away must not be fenced yet. */
+    public static boolean protects(ClusterState state, NodeName node) {
+        return next(state, node).isPresent();
+    }
+
+    /** The shortest silence of a node that is away, beyond what is noted, that ends a grace. */
+    public static Optional<Duration> next(ClusterState state, NodeName node) {
+        if (!state.hasGraces() || !isAway(state, node)) {
+            return Optional.empty();
+        }
+        var beforeFencing = beforeFencing(state);
+        return state.resources().values().stream().flatMap(status -> status.owners().stream())
+                .filter(owner -> owner.node().equals(node)).map(PossibleOwner::terms)
+                .flatMap(terms -> Stream.of(terms.grace(), beforeFencing)
+                        .filter(end -> end.compareTo(terms.silence()) > 0))
+                .min(Duration::compareTo);
+    }
+
+    private static Duration beforeFencing(ClusterState state) {
+        return NvSet.unconditional(state.configuration().rscDefaults(), "grace").flatMap(Durations::parse)
+                .map(Graces::withinLimits).orElse(DEFAULT);
+    }
+
+    /** The silence after which a node may be fenced: the longest of all its graces. */
+    public static Duration longest(ClusterState state, NodeName node) {
+        return state.resources().values().stream().flatMap(status -> status.owners().stream())
+                .filter(owner -> owner.node().equals(node)).map(owner -> owner.terms().grace())
+                .reduce(beforeFencing(state), Durations::longer);
+    }
+
+    private static boolean isAway(ClusterState state, NodeName node) {
+        var status = state.nodes().get(node);
+        return status != null && !status.isMember();
+    }
+
+    public static Applied noted(ClusterState state, Command.SilenceNoted noted) {
+        var node = state.nodes().get(noted.node());
+        if (!state.hasGraces() || node == null || node.isMember() || node.changedAt() != noted.since()) {
+            return Applied.duplicate(state);
+        }
+        var after = TermsChanges.changed(state, (_, owner) -> owner.node().equals(noted.node())
+                ? owner.on(owner.terms().withSilence(longer(owner.terms().silence(), noted.silence())))
+                : owner);
+        return after.equals(state) ? Applied.duplicate(state) : Applied.relevant(after);
+    }
+
+    /** A node that has joined again gets whole graces at its next loss. */
+    static ClusterState renewed(ClusterState state, NodeName node) {
+        return TermsChanges.changed(state, (_, owner) -> owner.node().equals(node)
+                ? owner.on(owner.terms().withSilence(Duration.ZERO))
+                : owner);
+    }
+
+    /** Marks the lost owners that the adopted transition takes a resource from, or fences. */
+    public static ClusterState forfeited(ClusterState before) {
+        var state = before;
+        for (var action : before.hasGraces() ? before.progress().transition().actions() : List.<Action>of()) {
+            if (before.progress().hasEnded(action)) {
+                continue;
+            }
+            if (action.work() instanceof Work.Fence fence) {
+                state = TermsChanges.changed(state,
+                        (_, owner) -> owner.node().equals(fence.target()) && owner.isLost()
+                                ? owner.on(owner.terms().forfeited())
+                                : owner);
+            } else if (action.work() instanceof Run run && Claims.isMadeBy(state, run)) {
+                for (var other : OtherOwner.of(state, run)) {
+                    if (other.owner().isLost() && !other.owner().node().equals(run.node())) {
+                        state = forfeited(state, other.resource(), other.owner());
+                    }
+                }
+            }
+        }
+        return state;
+    }
+
+    private static ClusterState forfeited(ClusterState state, ResourceId id, PossibleOwner lost) {
+        var status = state.resource(id);
+        return state.with(id, status.withOwners(status.owners().stream()
+                .map(owner -> owner.equals(lost) ? owner.on(owner.terms().forfeited()) : owner).toList()));
+    }
+
+    /**
+     * Whether the node is still an owner, and no claim elsewhere and no fencing was ever adopted since its
+     * loss. That nobody else owns the resource now is not enough: a frozen process would wake after another
+     * node had run the resource and stopped it.
+     */
+    public static boolean mayGiveBack(ClusterState state, ResourceId resource, NodeName node) {
+        return state.resource(resource).owners().stream().anyMatch(owner -> owner.node().equals(node))
+                && !isForfeited(state, resource, node);
+    }
+
+    public static boolean isForfeited(ClusterState state, ResourceId resource, NodeName node) {
+        return state.resource(resource).owners().stream()
+                .anyMatch(owner -> owner.node().equals(node) && owner.terms().isForfeited());
+    }
+}
