@@ -1,6 +1,13 @@
 package org.quorate.crmsh.commands;
 
 import java.util.List;
+import org.quorate.crmsh.commands.configure.AssistLevel;
+import org.quorate.crmsh.commands.configure.CibLevel;
+import org.quorate.crmsh.commands.configure.CibStatusLevel;
+import org.quorate.crmsh.commands.configure.ConfigureLevel;
+import org.quorate.crmsh.commands.configure.ScriptLevel;
+import org.quorate.crmsh.commands.configure.TemplateLevel;
+import org.quorate.crmsh.commands.session.Level;
 
 /** The levels that edit the configuration. */
 final class ConfigurationLevels {

@@ -3,6 +3,8 @@ package org.quorate.crmsh.commands;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.model.text.Suggestion;
 
 /** The stack of levels that the shell has entered. Each level is created on first use and then reused. */

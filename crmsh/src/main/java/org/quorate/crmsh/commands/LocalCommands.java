@@ -1,6 +1,10 @@
 package org.quorate.crmsh.commands;
 
 import java.util.Set;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
 
 /**
  * The commands that act on the machine where they are typed. With {@code --host} that would be the wrong one.

@@ -1,6 +1,8 @@
 package org.quorate.crmsh.commands;
 
 import java.util.Set;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.ShellCommand;
 
 /** The commands whose output goes through a pager. None of them asks a question or shows progress. */
 final class LongOutput {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.crmsh.commands.session.Refusal;
 
 /**
  * Reads the manual pages (docs/man). A page describes each command under a {@code ###} heading that begins

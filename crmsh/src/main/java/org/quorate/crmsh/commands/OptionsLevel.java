@@ -5,7 +5,14 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.quorate.codec.Json;
-import org.quorate.crmsh.commands.ShellCommand.Arity;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Preference;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
+import org.quorate.crmsh.commands.session.ShellCommand.Arity;
+import org.quorate.crmsh.commands.session.ShellOptions;
+import org.quorate.crmsh.commands.session.UserPreferences;
 
 /** {@code crm options}: the user's preferences for the shell. */
 final class OptionsLevel implements Level {

@@ -7,6 +7,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.quorate.codec.CodecException;
 import org.quorate.crmsh.commands.Vocabulary.Meaning;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.NamedFiles;
+import org.quorate.crmsh.commands.session.Preference;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.language.Lexer;
 import org.quorate.language.Token;
 

@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.model.text.Suggestion;
 
 /**

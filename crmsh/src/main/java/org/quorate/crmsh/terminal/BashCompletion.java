@@ -2,10 +2,10 @@ package org.quorate.crmsh.terminal;
 
 import java.util.List;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.commands.ExitStatus;
 import org.quorate.crmsh.commands.LiveKnowledge;
-import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.completion.Completion;
 import org.quorate.crmsh.completion.CursorPosition;
 

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.quorate.crmsh.client.Remote;
-import org.quorate.crmsh.commands.Preference;
-import org.quorate.crmsh.commands.Refusal;
-import org.quorate.crmsh.commands.ShellOptions;
-import org.quorate.crmsh.commands.ShellOptions.Flag;
-import org.quorate.crmsh.commands.UserPreferences;
+import org.quorate.crmsh.commands.session.Preference;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.ShellOptions;
+import org.quorate.crmsh.commands.session.ShellOptions.Flag;
+import org.quorate.crmsh.commands.session.UserPreferences;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.Suggestion;
 

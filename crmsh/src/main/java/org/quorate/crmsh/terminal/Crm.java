@@ -3,10 +3,10 @@ package org.quorate.crmsh.terminal;
 import java.io.IOException;
 import java.util.List;
 import org.quorate.crmsh.client.DaemonPlace;
-import org.quorate.crmsh.commands.ExitStatus;
 import org.quorate.crmsh.commands.RootLevel;
-import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Session;
 import org.quorate.language.Lexer;
 import org.quorate.model.Release;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.quorate.crmsh.commands.Screen;
+import org.quorate.crmsh.commands.session.Screen;
 
 /** Collects the output of a command, and shows it in a pager if it is taller than the terminal. */
 final class Pager {

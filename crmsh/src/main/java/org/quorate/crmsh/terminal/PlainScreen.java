@@ -13,7 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.quorate.crmsh.commands.Screen;
+import org.quorate.crmsh.commands.session.Screen;
 import org.quorate.display.Viewport;
 import org.quorate.model.text.Printable;
 

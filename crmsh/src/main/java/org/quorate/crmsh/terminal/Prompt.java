@@ -17,10 +17,10 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.StateFolder;
-import org.quorate.crmsh.commands.ExitStatus;
 import org.quorate.crmsh.commands.LiveKnowledge;
-import org.quorate.crmsh.commands.Session;
 import org.quorate.crmsh.commands.Shell;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Session;
 import org.quorate.language.Lexer;
 
 /** The interactive prompt: reads and runs lines until the user quits. */

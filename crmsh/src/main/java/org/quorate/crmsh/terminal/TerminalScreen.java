@@ -7,7 +7,7 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp;
 import org.jspecify.annotations.Nullable;
-import org.quorate.crmsh.commands.Screen;
+import org.quorate.crmsh.commands.session.Screen;
 
 /** The screen of the interactive prompt. */
 final class TerminalScreen implements Screen {

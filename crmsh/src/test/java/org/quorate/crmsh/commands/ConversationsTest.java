@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.language.TextDiff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -25,7 +24,11 @@ import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.ShellOnFile;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.crmsh.corpus.RecordedCases;
+import org.quorate.language.TextDiff;
 
 /**
  * Replays conversations that were recorded from crmsh, on a CIB file. Skipped without the recordings.

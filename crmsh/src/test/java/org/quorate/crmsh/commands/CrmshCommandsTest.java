@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.ShellFixture;
 
 /** Goes through all commands of crmsh: each is known, and each daily one has its effect. */
 class CrmshCommandsTest {

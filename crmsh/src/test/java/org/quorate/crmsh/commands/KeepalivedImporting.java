@@ -12,6 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.Lexer;
 
 /** Imports the files of n1 and n2 with the shell, and simulates what it prints. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.crmsh.corpus.RecordedCases;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.Lexer;
 
 /** Runs one-shot commands as {@code CIB_file=FILE crm ...} does. */

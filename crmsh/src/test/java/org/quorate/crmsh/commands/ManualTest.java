@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
+import org.quorate.crmsh.commands.session.ShellOptions;
 
 class ManualTest {
 

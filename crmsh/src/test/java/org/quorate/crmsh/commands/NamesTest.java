@@ -1,6 +1,5 @@
 package org.quorate.crmsh.commands;
 
-import org.quorate.language.TextDiff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -9,7 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.crmsh.commands.configure.Selection;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.Printer;
+import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
 
 class NamesTest {

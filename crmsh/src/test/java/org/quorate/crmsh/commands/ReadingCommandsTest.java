@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.crmsh.commands.session.ShellFixture;
 
 /** The forms of {@code status}, and the other reading commands as text and JSON. */
 class ReadingCommandsTest {

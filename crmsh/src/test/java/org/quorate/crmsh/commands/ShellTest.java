@@ -8,6 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.ShellOptions;
 
 /** Tests how the shell interprets command lines and reports errors. */
 class ShellTest extends ShellOnFakeDaemon {

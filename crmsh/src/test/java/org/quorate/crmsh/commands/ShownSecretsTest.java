@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.crmsh.commands.session.ExitStatus;
 
 /** Tests the errors and warnings that {@code crm simulate} gives for bad input. */
 class SimulateErrorsTest extends SimulateFixture {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.crmsh.commands.session.ExitStatus;
 
 class SimulateTest extends SimulateFixture {
 

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.crmsh.client.FakeDaemon;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.ShellOptions;
 
 /** Tests how {@code configure} verifies, loads, saves and commits changes. */
 class StagedChangesTest extends ShellOnFakeDaemon {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
+import org.quorate.crmsh.commands.session.Screen;
 import org.quorate.display.StatusView;
 
 /** Compares rendered status pages with their expected text. */

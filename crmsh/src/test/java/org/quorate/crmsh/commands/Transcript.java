@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.crmsh.commands.session.Screen;
 
 /** A screen that records all output and gives prepared answers to questions. */
 public final class Transcript implements Screen {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.ResourceId;

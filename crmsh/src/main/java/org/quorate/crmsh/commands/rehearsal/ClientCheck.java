@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
-import org.quorate.crmsh.commands.Refusal;
+import org.quorate.crmsh.commands.session.Refusal;
 
 /**
  * Asks the service again and again, as its clients do, and notes when it has answered. Attempts overlap, so

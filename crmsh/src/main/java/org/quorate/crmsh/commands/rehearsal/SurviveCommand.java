@@ -1,10 +1,10 @@
 package org.quorate.crmsh.commands.rehearsal;
 
 import java.time.Duration;
-import org.quorate.crmsh.commands.Arguments;
-import org.quorate.crmsh.commands.ExitStatus;
-import org.quorate.crmsh.commands.Refusal;
-import org.quorate.crmsh.commands.Session;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
 import org.quorate.display.Paint;
 
 /** {@code crm survive}: what each loss, and any two, would do to the services. */

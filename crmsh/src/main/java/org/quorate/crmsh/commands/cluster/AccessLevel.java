@@ -1,0 +1,96 @@
+package org.quorate.crmsh.commands.cluster;
+
+import java.util.List;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.Level;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
+import org.quorate.crmsh.commands.session.ShellCommand.Arity;
+import org.quorate.crmsh.history.TimeWords;
+import org.quorate.display.StatusPage;
+
+/** {@code crm access}: the tokens of the TLS port, and the enforcement of ACLs. */
+public record AccessLevel(Session session) implements Level {
+
+    @Override
+    public String name() {
+        return "access";
+    }
+
+    @Override
+    public List<ShellCommand> commands() {
+        return List.of(ShellCommand.of("list", "", Arity.NONE, this::list).withJson(),
+                ShellCommand.of("grant", "<name> read|operate|admin", Arity.of(2, 2), this::grant).withJson(),
+                ShellCommand.of("revoke", "<name>", Arity.of(1, 1), this::revoke),
+                ShellCommand.of("certificate", "", Arity.NONE, this::certificate).withJson(),
+                ShellCommand.of("enforce", "", Arity.NONE, _ -> enforce()));
+    }
+
+    private JsonAt access() {
+        var _ = session.clusterStatusJson();
+        return session.get("/v1/access");
+    }
+
+    private void list(Arguments arguments) {
+        var access = access();
+        if (arguments.wantsJson()) {
+            session.say(access.value());
+            return;
+        }
+        session.say("ACLs: " + switch (access.text("acl")) {
+            case "enforced" -> "enforced";
+            case "unconfirmed" -> "enable-acl=true, but not enforced until: crm access enforce";
+            default -> "off, so every member of the daemon's group is an administrator";
+        });
+        var tokens = access.field("tokens").items();
+        int width = StatusPage.column(tokens.stream().map(token -> token.text("name")).toList());
+        session.say(tokens.isEmpty() ? "Tokens: none" : "Tokens:");
+        tokens.forEach(token -> session.say("  " + StatusPage.padded(token.text("name"), width) + "  "
+                + StatusPage.padded(token.text("right"), "operate".length())
+                + "  made " + TimeWords.local().text(token.field("at").instant()) + " by "
+                + token.text("by")));
+    }
+
+    /** Only the token goes to standard output, so that a script can take it. */
+    private void grant(Arguments arguments) {
+        var right = arguments.choice(1, "read", "operate", "admin");
+        var token = session.api()
+                .post("/v1/access/grant", Json.object().put("name", arguments.text(0)).put("right", right))
+                .text("token");
+        if (arguments.wantsJson()) {
+            session.say("token", Json.text(token));
+            return;
+        }
+        session.say(token);
+        session.screen().errorLine("note: it is shown only now. It opens the page, and works as "
+                + "QUORATE_TOKEN with crm --host, on nodes with 'api' in quorated.conf");
+    }
+
+    private void revoke(Arguments arguments) {
+        session.api().post("/v1/access/revoke", Json.object().put("name", arguments.text(0)));
+        session.say("token " + arguments.text(0) + " is revoked");
+    }
+
+    private void certificate(Arguments arguments) {
+        var certificate = access().maybe("certificate").orElseThrow(
+                () -> Refusal.because("the CA comes with the first token: crm access grant NAME read"))
+                .text();
+        if (arguments.wantsJson()) {
+            session.say("certificate", Json.text(certificate));
+        } else {
+            session.say(certificate.strip());
+        }
+    }
+
+    private void enforce() {
+        if (!session.confirms("With enable-acl=true, users other than root get only what their roles allow. "
+                + "Earlier releases can no longer join. Go on?")) {
+            throw Refusal.because("nothing was changed");
+        }
+        session.committed(session.api().post("/v1/access/enforce", Json.object()));
+        session.say("ACLs are enforced whenever enable-acl=true");
+    }
+}

@@ -1,0 +1,54 @@
+package org.quorate.crmsh.commands.cluster;
+
+import java.time.Duration;
+import java.util.List;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
+import org.quorate.crmsh.commands.session.ShellCommand.Arity;
+import org.quorate.model.Problem;
+
+/** {@code cluster rotate-keys} and {@code restrict-arbiter}. */
+final class KeyCommands {
+
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final Session session;
+
+    KeyCommands(Session session) {
+        this.session = session;
+    }
+
+    List<ShellCommand> commands() {
+        return List.of(
+                ShellCommand.of("rotate-keys", "", Arity.NONE, words -> rotate(words, Json.object()))
+                        .withJson(),
+                ShellCommand.of("restrict-arbiter", "", Arity.NONE,
+                        words -> rotate(words, Json.object().put("restrict", true))).withJson());
+    }
+
+    private void rotate(Arguments arguments, Json.Fields request) {
+        if (session.isAtPrompt() && !session.confirms("Tokens and the folder of the set-up become void, and "
+                + "earlier releases cannot run this cluster afterwards. Go on?")) {
+            throw Refusal.because("nothing was done");
+        }
+        var said = session.api().accept(session.api().tryPost("/v1/cluster/keys", request, LIMIT));
+        if (arguments.wantsJson()) {
+            session.say(said.value());
+            return;
+        }
+        session.say("the CA, the heartbeat keys and the sealing key are new "
+                + "(generation " + said.count("generation")
+                + ")");
+        said.list("restricted", JsonAt::text).forEach(arbiter -> session.say(arbiter + " is a restricted "
+                + "arbiter"));
+        if (said.count("sealed") > 0) {
+            session.say("sealed again: " + said.count("sealed") + ". Whoever had the old keys may know these "
+                    + "values; if that matters, change them: crm resource secret");
+        }
+        session.warn(said.list("open", open -> new Problem("keys", open.text())));
+    }
+}

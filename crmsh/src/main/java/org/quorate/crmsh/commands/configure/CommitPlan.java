@@ -1,0 +1,57 @@
+package org.quorate.crmsh.commands.configure;
+
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
+import org.quorate.crmsh.client.CallResult;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.Workspace;
+import org.quorate.model.Constraint;
+import org.quorate.model.Resource;
+import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+
+/** Prints how a commit will affect running resources, and which dependent objects it will delete. */
+final class CommitPlan {
+
+    private CommitPlan() {}
+
+    /**
+     * Prints the plan, and returns whether clients of a service would notice the change. CIB files and
+     * first-release daemons provide no plan.
+     */
+    static boolean tell(Session session, Workspace workspace) {
+        tellDeleted(session, workspace);
+        if (!(session.api().tryAsk("/v1/plan", Json.object().put("edits",
+                ConfigurationJson.editsJson(workspace.edits()))) instanceof CallResult.Done(var plan))) {
+            return false;
+        }
+        plan.maybe("unforeseen")
+                .ifPresent(why -> session.screen().errorLine("plan: not available, because " + why.text()));
+        var effects = plan.list("effects", each -> each);
+        effects.forEach(effect -> session.screen().errorLine("plan: " + effect.text("resource") + ": "
+                + String.join(", ",
+                        effect.list("steps", step -> step.text("does") + " on " + step.text("node")))
+                + effect.maybe("interruption").map(time -> "; interrupted for at least " + time.text())
+                        .orElse("")));
+        return plan.has("unforeseen") || effects.stream().anyMatch(effect -> effect.flag("noticed", false));
+    }
+
+    private static void tellDeleted(Session session, Workspace workspace) {
+        var named = workspace.edits().stream()
+                .flatMap(edit -> edit instanceof ConfigurationEdit.Delete(var ids)
+                        ? ids.stream()
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        var also = Stream.concat(workspace.base().resources().stream().map(Resource::id),
+                workspace.base().constraints().stream().map(Constraint::id))
+                .filter(id -> !named.isEmpty() && !named.contains(id)
+                        && workspace.now().resource(id).isEmpty()
+                        && workspace.now().constraint(id).isEmpty())
+                .map(ResourceId::value).toList();
+        if (!also.isEmpty()) {
+            session.screen().errorLine("plan: deleted with it: " + String.join(", ", also));
+        }
+    }
+}
