@@ -70,6 +70,7 @@ final class HouseRules {
                 PURE.keySet().stream().map(HouseRules::noEffects),
                 PURE.keySet().stream().map(HouseRules::noClocks),
                 EDGES.entrySet().stream().map(entry -> edge(entry.getKey(), entry.getValue())),
+                Stream.of("api", "daemon", "executor", "model", "state").map(HouseRules::noCyclesWithin),
                 Stream.of(jackson(), zlib(), xml(), membershipAdapters(), noCycles(), isolation()))
                 .flatMap(rules -> rules).toList();
     }
@@ -142,6 +143,10 @@ final class HouseRules {
     private static ArchRule isolation() {
         return noClasses().that(liveIn("node.isolation")).should().dependOnClassesThat()
                 .resideInAPackage(ROOT + "node").as("node.isolation does not depend on node");
+    }
+
+    private static ArchRule noCyclesWithin(String name) {
+        return slices().matching(ROOT + name + ".(*)..").should().beFreeOfCycles();
     }
 
     private static ArchRule noCycles() {

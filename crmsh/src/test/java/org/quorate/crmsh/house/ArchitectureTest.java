@@ -54,6 +54,7 @@ class ArchitectureTest {
                                 .and(com.tngtech.archunit.base.DescribedPredicate
                                         .not(resideInAnyPackage(SHELL + "lab.."))))
                         .as("the laboratory knows nothing of clusters"),
+                slices().matching(SHELL + "commands.(*)..").should().beFreeOfCycles(),
                 slices().matching(SHELL + "(*)..").should().beFreeOfCycles());
     }
 
