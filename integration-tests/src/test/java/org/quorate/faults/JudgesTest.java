@@ -161,6 +161,18 @@ class JudgesTest {
     }
 
     @Test
+    void aLostNodeMayStopItsCopyAlthoughTheOperatorHasStoppedItsReplacement() {
+        chore = new Chore(Chore.Kind.STANDBY, "n2", Duration.ZERO);
+        strike(Blow.Kind.SILENCE, "n1", 10_000, 13_000);
+        runs("gateway", "n1", -500, 14_100);
+        runs("gateway", "n2", 11_000, 14_000);
+        assertThat(harm()).isEmpty();
+
+        shape = StormShape.PAIR;
+        assertThat(harm()).containsExactly("gateway ended on n1 at 14.100 s");
+    }
+
+    @Test
     void aRestoredNodeOfAPairMayServeOnlyUntilItHearsItsPeer() {
         shape = StormShape.PAIR;
         strike(Blow.Kind.RESTORED, "n2", 1000, 2000);

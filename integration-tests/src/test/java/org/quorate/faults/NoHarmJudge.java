@@ -163,11 +163,11 @@ final class NoHarmJudge {
                 && run.from() <= trouble.until() + seen.round().machine().rejoining();
     }
 
-    /** Whether the cluster has just stopped a second copy, so that it has stopped both. */
+    /** Whether the cluster has just stopped a second copy unasked, so that it has stopped both. */
     private boolean isLastOfTwo(Running run) {
         var justBefore = new Period(Math.max(run.from(), run.until() - GONE), run.until());
         return runs.stream().anyMatch(other -> other.resource().equals(run.resource())
-                && !other.node().equals(run.node()) && justBefore.has(other.until())
+                && !other.node().equals(run.node()) && justBefore.has(other.until()) && !wasAsked(other)
                 && !isPowerLost(other.node(), new Period(other.from(), other.until())));
     }
 
