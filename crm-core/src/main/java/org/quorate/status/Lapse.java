@@ -13,7 +13,7 @@ public record Lapse(Kind kind, String node, String text, Instant since) {
     /** The worst first. */
     public enum Kind {
         UNHEARD_OWNER, NO_DC, LOG_STANDS, LOOPBACK, UNHEARD, HEARTBEATS_FAIL, LOG_FAILS, LAGS,
-        /** A lapse has just ended, and the log may still lack what has happened during it. */
+        /** Some trouble is ending, and the log may still lack what has happened during it. */
         CATCHES_UP
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -14,28 +15,36 @@ import java.util.TreeMap;
  * @param due the highest index that a member had applied at the last look but one
  * @param newest the same at the last look
  * @param held the last look at which a lapse kept results from the log, and the number of looks since
+ * @param outOfTouch the looks in a row at which the node was out of touch in any way. One trouble can follow
+ *     another before either has lasted
  */
-public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held) {
+public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held, Seen outOfTouch) {
 
     /** A node offers its results again within 5 s. */
     private static final int CATCHING_UP_LOOKS = 7;
 
     public static final LapseTally NONE = new LapseTally(Map.of(), -1, -1,
-            new Seen(CATCHING_UP_LOOKS, Instant.EPOCH));
+            new Seen(CATCHING_UP_LOOKS, Instant.EPOCH), new Seen(0, Instant.EPOCH));
 
     /** One sign. */
-    public record Seen(long looks, Instant since) {}
+    public record Seen(long looks, Instant since) {
+
+        Seen again() {
+            return new Seen(looks + 1, since);
+        }
+    }
 
     /** To be called once in {@link Look#INTERVAL}. */
     public LapseTally after(Look look) {
+        var now = new Seen(0, look.at());
         var next = new TreeMap<String, Seen>();
         for (var sign : look.signs(newest)) {
-            var before = seen.getOrDefault(sign.key(), new Seen(0, look.at()));
-            next.put(sign.key(), new Seen(before.looks() + 1, before.since()));
+            next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
         }
-        var tally = new LapseTally(next, newest, look.newest(), new Seen(held.looks() + 1, held.since()));
+        var out = look.isInTouch() ? now : (outOfTouch.looks() == 0 ? now : outOfTouch).again();
+        var tally = new LapseTally(next, newest, look.newest(), held.again(), out);
         return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
-                ? new LapseTally(next, newest, look.newest(), new Seen(0, look.at()))
+                ? new LapseTally(next, newest, look.newest(), now, out)
                 : tally;
     }
 
@@ -48,10 +57,24 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
                 lapses.add(new Lapse(sign.kind(), sign.node().value(), sign.text(), known.since()));
             }
         }
-        if (lapses.isEmpty() && look.isQuorate() && held.looks() < CATCHING_UP_LOOKS) {
-            return List.of(new Lapse(Lapse.Kind.CATCHES_UP, look.self().value(),
-                    "the log works again, and may still lack results", held.since()));
+        if (lapses.isEmpty() && look.isQuorate()) {
+            return catchingUp(look).stream().toList();
         }
         return lapses.stream().distinct().sorted(Comparator.comparing(Lapse::kind)).toList();
+    }
+
+    /** Why the state proves nothing yet, although no lapse has lasted. */
+    private Optional<Lapse> catchingUp(Look look) {
+        var self = look.self().value();
+        if (held.looks() < CATCHING_UP_LOOKS) {
+            return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, self,
+                    "the log works again, and may still lack results", held.since()));
+        }
+        if (outOfTouch.looks() >= Look.PASSING_LOOKS && !look.isInTouch()) {
+            return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, self,
+                    "node " + self + " is not in touch with the cluster yet", outOfTouch.since()));
+        }
+        return look.rejoining().map(node -> new Lapse(Lapse.Kind.CATCHES_UP, node.value(),
+                "node " + node + " is joining again", outOfTouch.since()));
     }
 }

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.Link;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
@@ -26,7 +28,7 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
     public static final Duration LOG_WAIT = Duration.ofSeconds(2);
 
     /** An election, or the log's record of a lost node, takes fewer looks. */
-    private static final int PASSING_LOOKS = 4;
+    static final int PASSING_LOOKS = 4;
     /** A starting daemon answers heartbeats before it opens its log. */
     private static final int STARTING_LOOKS = 10;
 
@@ -59,6 +61,25 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
         }
         reach.links().forEach(link -> ofLink(link, detection).ifPresent(signs::add));
         return signs;
+    }
+
+    /** Whether a failure anywhere would now get into this node's state. */
+    boolean isInTouch() {
+        var detection = Owners.timings(state.configuration()).failureDetection();
+        return isQuorate && ofLog().isEmpty() && rejoining().isEmpty()
+                && state.nodes().keySet().stream()
+                        .noneMatch(node -> isMember(node) && isSilent(node, detection));
+    }
+
+    /**
+     * A member that has given up the incarnation which the state still describes. It has stopped or started
+     * something that the log does not know of.
+     */
+    Optional<NodeName> rejoining() {
+        return state.nodes().entrySet().stream()
+                .filter(node -> isMember(node.getKey()) && node.getValue().incarnation()
+                        .compareTo(reach.incarnations().getOrDefault(node.getKey(), Incarnation.NONE)) < 0)
+                .map(Map.Entry::getKey).findFirst();
     }
 
     /** The highest index that a member has applied. */

@@ -20,6 +20,7 @@ import org.quorate.display.Paint;
 import org.quorate.display.StatusView;
 import org.quorate.display.Viewport;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.Link;
 import org.quorate.membership.Link.Passage;
 import org.quorate.membership.MembershipView;
@@ -48,6 +49,7 @@ class LapsesTest {
     private final SortedMap<NodeName, Duration> heard = new TreeMap<>(Map.of(N2, Duration.ZERO));
     private final SortedMap<NodeName, List<NodeName>> hears = new TreeMap<>();
     private final Map<NodeName, Long> applied = new TreeMap<>(Map.of(N1, 7L, N2, 7L));
+    private final Map<NodeName, Incarnation> incarnations = new TreeMap<>();
     private final List<Link> links = new ArrayList<>();
     private final List<String> alerts = new ArrayList<>();
     private Instant now = Instant.EPOCH;
@@ -58,7 +60,7 @@ class LapsesTest {
     private Look look() {
         return new Look(N1, control.state(), control.view().quorum().isQuorate(), hasDc,
                 new MembershipView(heard, hears, Duration.ZERO, true, control.logWaited),
-                new Reach(links, applied), Instant.EPOCH);
+                new Reach(links, applied, incarnations), Instant.EPOCH);
     }
 
     /** As a shell gets it. */
@@ -102,6 +104,33 @@ class LapsesTest {
         assertThat(after(1).level()).isEqualTo(Level.OK);
         after(5);
         assertThat(alerts).containsExactly("2 node n1 knows no DC; see crm status", "0 healthy again");
+    }
+
+    @Test
+    void aQuorumThatReturnsWithoutADcIsNotHealthy() {
+        hasDc = false;
+        var usual = look();
+        var cutOff = new Look(N1, usual.state(), false, false, usual.heard(), usual.reach(), usual.at());
+        for (int look = 0; look < 8; look++) {
+            tally = tally.after(cutOff);
+        }
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(3).level()).isEqualTo(Level.DEGRADED);
+        hasDc = true;
+        assertThat(after(0).level()).isEqualTo(Level.OK);
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void aMemberThatAsksUnderANewIncarnationIsNotHealthyBeforeTheLogHasItsJoin() {
+        var known = Objects.requireNonNull(control.state().nodes().get(N2)).incarnation();
+        incarnations.put(N2, known);
+        assertThat(after(1).level()).isEqualTo(Level.OK);
+
+        incarnations.put(N2, new Incarnation(known.value() + 1));
+
+        assertThat(after(0)).isEqualTo(new Assessment(Level.DEGRADED, List.of("node n2 is joining again")));
     }
 
     @Test

@@ -299,7 +299,7 @@ public final class MembershipAssembly implements Membership {
         var links = new ArrayList<Link>();
         heartbeats.links().peers().forEach(peer -> links.addAll(heartbeats.links().to(peer)));
         log.open().ifPresent(replica -> links.replaceAll(replica::tested));
-        return new Reach(links, heartbeats.applied());
+        return heartbeats.reach(links);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SortedMap;
@@ -15,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.Link;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.MembershipView;
@@ -129,11 +129,11 @@ public final class Heartbeats implements AutoCloseable {
         return book;
     }
 
-    /** See {@link Reach#applied}. Thread-safe. */
-    public Map<NodeName, Long> applied() {
+    /** What the nodes have said of themselves, beside these tested links. Thread-safe. */
+    public Reach reach(List<Link> tested) {
         var applied = progress.applied();
         applied.put(settings.self(), state.appliedIndex());
-        return applied;
+        return new Reach(tested, applied, progress.incarnations());
     }
 
     /** Queues an event, from any thread. If the queue is full, a notice reports the dropped event. */

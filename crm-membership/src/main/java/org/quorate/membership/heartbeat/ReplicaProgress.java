@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
 import org.slf4j.Logger;
@@ -42,6 +43,7 @@ public final class ReplicaProgress {
     private final Path file;
     private final int number;
     private final Map<NodeName, Replica> others = new ConcurrentHashMap<>();
+    private final Map<NodeName, Incarnation> incarnations = new ConcurrentHashMap<>();
     private final Set<NodeName> confirmedBy = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean writing = new AtomicBoolean();
     private volatile long lastIndex;
@@ -114,6 +116,7 @@ public final class ReplicaProgress {
     Optional<String> heard(NodeName from, Message message, ReplicaTrailer trailer) {
         if (message instanceof Message.Renew renew && trailer.number() > 0) {
             remember(from, new Replica(trailer.number(), renew.appliedIndex()));
+            incarnations.put(from, renew.incarnation());
         }
         if (trailer.yourNumber() > number) {
             markStale("node " + from + " remembers voter " + trailer.yourNumber()
@@ -180,6 +183,11 @@ public final class ReplicaProgress {
         var applied = new HashMap<NodeName, Long>();
         others.forEach((node, replica) -> applied.put(node, replica.applied()));
         return applied;
+    }
+
+    /** The incarnation of each node's last request for a lease. It is not saved. */
+    Map<NodeName, Incarnation> incarnations() {
+        return Map.copyOf(incarnations);
     }
 
     /** Whether the node's newest replica has reported that it applied this entry. */
