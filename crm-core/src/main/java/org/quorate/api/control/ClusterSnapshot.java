@@ -37,13 +37,16 @@ import org.quorate.transition.Readiness;
 public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView decision,
         Optional<NoQuorumView> alone, Touch touch, Instant at) {
 
-    /** Reads the view first: its revision must not be newer than the state shown with it. */
+    /**
+     * Reads the state last. Neither the revision nor the word that this node is in touch may be newer than
+     * the state shown with them.
+     */
     public static ClusterSnapshot of(ClusterView control) {
         var view = control.view();
+        var touch = control.inTouch();
         var alone = view.quorum().isQuorate() ? Optional.<NoQuorumView>empty() : Optional.of(control.alone());
         var state = alone.map(NoQuorumView::state).orElseGet(control::state);
-        return new ClusterSnapshot(view, state, control.decision(state), alone, control.inTouch(),
-                control.at());
+        return new ClusterSnapshot(view, state, control.decision(state), alone, touch, control.at());
     }
 
     /** Whether the information about a node may be out of date. */
