@@ -1,11 +1,16 @@
 package org.quorate.faults;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.IOException;
+import java.time.Duration;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /** A separate file system for a node's data folder, which a test can fill or make read-only. */
 final class SmallDisk {
+
+    private static final Duration CLOSING = Duration.ofSeconds(5);
 
     private final ClusterUnderTest test;
     private final LabNode node;
@@ -39,7 +44,7 @@ final class SmallDisk {
     /** Makes the disk read-only. The daemon is killed first, because it keeps files open. */
     void protect() throws IOException {
         StoppedDaemon.kill(test, node);
-        Fault.sh(node, "mount -o remount,ro " + data);
+        onceUnused("mount -o remount,ro " + data);
     }
 
     void unprotect() throws IOException {
@@ -49,9 +54,14 @@ final class SmallDisk {
     /** Moves the current data back. */
     void remove() throws IOException {
         StoppedDaemon.kill(test, node);
-        Fault.sh(node,
-                "rm -rf /run/kept && mkdir /run/kept && cp -a " + data + "/. /run/kept && umount " + data
-                        + " && find " + data + " -mindepth 1 -delete && cp -a /run/kept/. " + data
-                        + " && rm -rf /run/kept");
+        Fault.sh(node, "rm -rf /run/kept && mkdir /run/kept && cp -a " + data + "/. /run/kept");
+        onceUnused("umount " + data);
+        Fault.sh(node, "find " + data + " -mindepth 1 -delete && cp -a /run/kept/. " + data
+                + " && rm -rf /run/kept");
+    }
+
+    /** A child that the killed daemon was just starting still has its files open for a moment. */
+    private void onceUnused(String command) {
+        await(command).atMost(CLOSING).until(() -> node.exec("sh", "-c", command).succeeded());
     }
 }
