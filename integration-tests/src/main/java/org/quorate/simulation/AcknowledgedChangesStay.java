@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.state.ClusterState;
 
 /** Every acknowledged configuration change is present in all later states. */
-final class AcknowledgedChangesStay implements Invariant {
+public final class AcknowledgedChangesStay implements Invariant {
 
     @Override
     public void agreed(World world, Agreed entry) {

@@ -5,7 +5,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.simulation.Services.Truth;
 
 /** An at-most-one resource is really active, or promoted, on at most one machine. */
-final class ActiveAtMostOnce implements Invariant {
+public final class ActiveAtMostOnce implements Invariant {
 
     private long seen = -1;
 

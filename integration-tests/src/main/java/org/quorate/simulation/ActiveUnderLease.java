@@ -16,7 +16,7 @@ import org.quorate.state.ownership.OtherOwner;
  * grace. It meets two limits: the wait that the log has stored for the others, and the longest grace that was
  * ever configured. Resources that need fencing are exempt, and so is one that is arriving by live migration.
  */
-final class ActiveUnderLease implements Invariant {
+public final class ActiveUnderLease implements Invariant {
 
     /** The shortest lease of any run. A stored wait counts from the start of a lease. */
     private static final long SHORTEST_LEASE = 240_000_000L;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 
 /** The event queue, ordered by virtual time. Events at the same instant run in the order of scheduling. */
-final class Agenda {
+public final class Agenda {
 
     /** A binary heap in parallel arrays, so that an event needs no allocation. */
     private long[] times = new long[256];
@@ -16,16 +16,16 @@ final class Agenda {
     private long steps;
 
     /** Nanoseconds of true time since the simulation began. */
-    long now() {
+    public long now() {
         return now;
     }
 
     /** The number of events run so far. */
-    long steps() {
+    public long steps() {
         return steps;
     }
 
-    void at(long when, Runnable then) {
+    public void at(long when, Runnable then) {
         if (size == times.length) {
             times = Arrays.copyOf(times, 2 * size);
             order = Arrays.copyOf(order, 2 * size);
@@ -75,16 +75,16 @@ final class Agenda {
         return first;
     }
 
-    void in(long nanos, Runnable what) {
+    public void in(long nanos, Runnable what) {
         at(now + nanos, what);
     }
 
-    void in(Duration delay, Runnable what) {
+    public void in(Duration delay, Runnable what) {
         at(now + delay.toNanos(), what);
     }
 
     /** Runs the next event, if it is due by {@code end}. */
-    boolean step(long end) {
+    public boolean step(long end) {
         if (size == 0 || times[0] > end) {
             now = Math.max(now, end);
             return false;

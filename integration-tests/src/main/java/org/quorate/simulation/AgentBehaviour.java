@@ -6,10 +6,10 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.ExitCode;
 
 /** The current behaviour of a machine's agents. */
-final class AgentBehaviour {
+public final class AgentBehaviour {
 
     /** A way in which an agent misbehaves. */
-    enum Defect {
+    public enum Defect {
         SLOW, HANGS, FAILS,
         /** Reports a start or promotion that did not happen. */
         IDLE_START,
@@ -20,10 +20,10 @@ final class AgentBehaviour {
     }
 
     /** The planned duration, effect and exit code of one agent run. */
-    record AgentRunPlan(long duration, long effectAfter, Effect effect, ExitCode code) {
+    public record AgentRunPlan(long duration, long effectAfter, Effect effect, ExitCode code) {
 
         /** The same run without a false report. A run that reports an error is unchanged. */
-        AgentRunPlan honest(AgentAction action) {
+        public AgentRunPlan honest(AgentAction action) {
             return code == ExitCode.ERROR
                     ? this
                     : new AgentRunPlan(duration, effectAfter, Effect.of(action), ExitCode.OK);
@@ -31,7 +31,7 @@ final class AgentBehaviour {
     }
 
     /** The effect of an agent run on its service. */
-    enum Effect {
+    public enum Effect {
 
         ACTIVATE, PROMOTE, DEMOTE, DEACTIVATE, HAND_OVER, TAKE, LOOK, NOTHING;
 
@@ -59,22 +59,22 @@ final class AgentBehaviour {
     private final Map<Defect, Integer> defects = new EnumMap<>(Defect.class);
     private boolean lied;
 
-    AgentBehaviour(Dice dice, FaultEffectCounts happenings) {
+    public AgentBehaviour(Dice dice, FaultEffectCounts happenings) {
         this.dice = dice;
         this.happenings = happenings;
     }
 
     /** Whether agents on this machine were ever set to report falsely. */
-    boolean hasLied() {
+    public boolean hasLied() {
         return lied;
     }
 
-    void add(Defect defect) {
+    public void add(Defect defect) {
         lied |= defect == Defect.IDLE_START || defect == Defect.FALSE_STOP || defect == Defect.RANDOM_CODE;
         defects.merge(defect, 1, Integer::sum);
     }
 
-    void remove(Defect defect) {
+    public void remove(Defect defect) {
         defects.computeIfPresent(defect, (_, count) -> count > 1 ? count - 1 : null);
     }
 
@@ -94,7 +94,7 @@ final class AgentBehaviour {
         return action == AgentAction.STOP || action == AgentAction.DEMOTE;
     }
 
-    AgentRunPlan next(AgentAction action) {
+    public AgentRunPlan next(AgentAction action) {
         long duration = action == AgentAction.MONITOR ? dice.millis(2, 8) : dice.millis(5, 60);
         if (triggers(Defect.HANGS)) {
             duration = FOR_EVER;

@@ -10,10 +10,7 @@ import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
 
 /** Every action on an at-most-one resource was agreed by a majority, and every action has a reason. */
-final class AgreedBeforeAction implements Invariant {
-
-    /** No transition of a log has a number as high as those of a node that serves by itself. */
-    static final long PRIVATE = 1L << 32;
+public final class AgreedBeforeAction implements Invariant {
 
     private final Map<ActionId, Work> adopted = new HashMap<>();
 
@@ -31,7 +28,7 @@ final class AgreedBeforeAction implements Invariant {
 
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
-        if (action.transition() >= PRIVATE) {
+        if (action.transition() >= World.FIRST_PRIVATE_TRANSITION) {
             var resource = new ResourceId(call.resource());
             require(machine.world().claim(resource) == Claim.NOTHING,
                     () -> machine + " runs " + call.action().word() + " " + resource + " without a majority");

@@ -8,7 +8,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.NodeStatus.Kind;
 
 /** The number of data nodes and arbiters in a cluster. */
-enum ClusterShape {
+public enum ClusterShape {
 
     THREE("3", 3, 0), FIVE("5", 5, 0), SEVEN("7", 7, 0), TWO_AND_ARBITER("2+1", 2, 1), TWO("2", 2, 0);
 
@@ -22,16 +22,16 @@ enum ClusterShape {
         this.arbiters = arbiters;
     }
 
-    static Optional<ClusterShape> of(String word) {
+    public static Optional<ClusterShape> of(String word) {
         return Arrays.stream(values()).filter(shape -> shape.word.equals(word)).findFirst();
     }
 
     /** The shape's name on the command line. */
-    String word() {
+    public String word() {
         return word;
     }
 
-    SortedMap<NodeName, Kind> machines() {
+    public SortedMap<NodeName, Kind> machines() {
         var machines = new TreeMap<NodeName, Kind>();
         for (int n = 1; n <= nodes; n++) {
             machines.put(new NodeName("n" + n), Kind.NODE);

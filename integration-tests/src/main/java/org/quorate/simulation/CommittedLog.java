@@ -19,7 +19,7 @@ import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
 
 /** The commands that any machine has applied. Caches their results and passes them to the invariants. */
-final class CommittedLog {
+public final class CommittedLog {
 
     /** One entry in this many is applied by every machine. For the others the first result is reused. */
     private static final long REAPPLY_EVERY = 8;
@@ -57,17 +57,17 @@ final class CommittedLog {
     }
 
     /** The machine that last applied an entry. */
-    Machine applier() {
+    public Machine applier() {
         return applier;
     }
 
     /** The voters of the newest list. */
-    SortedSet<NodeName> newestVoters() {
+    public SortedSet<NodeName> newestVoters() {
         return newest.voters().areKnown() ? newest.voters().names() : world.voters();
     }
 
     /** Those voters, and the node of a pair that is out and returns by itself. */
-    SortedSet<NodeName> expectedVoters() {
+    public SortedSet<NodeName> expectedVoters() {
         var names = new TreeSet<>(newestVoters());
         boolean hasGoneAlone = !newest.voters().lineage().epochs().isEmpty();
         newest.voters().awaited().stream()
@@ -101,21 +101,21 @@ final class CommittedLog {
     }
 
     /** The state after the newest entry that any machine has applied. */
-    ClusterState newest() {
+    public ClusterState newest() {
         return newest;
     }
 
-    long newestIndex() {
+    public long newestIndex() {
         return newest.position().index();
     }
 
     /** The time of the last commit. */
-    long quietSince() {
+    public long quietSince() {
         return quietSince;
     }
 
     /** The longest timings that have been in force during the run. */
-    Timings longestTimings() {
+    public Timings longestTimings() {
         return longestTimings;
     }
 

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.state.Command;
 
 /** A transition never takes effect if a relevant entry was committed after the state it was computed from. */
-final class DecidedOnNewestState implements Invariant {
+public final class DecidedOnNewestState implements Invariant {
 
     @Override
     public void agreed(World world, Agreed entry) {

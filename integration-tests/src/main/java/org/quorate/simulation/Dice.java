@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** A stream of random numbers. Streams that are split in a fixed order are independent of each other. */
-final class Dice {
+public final class Dice {
 
     private final SplittableRandom random;
 
@@ -13,21 +13,21 @@ final class Dice {
         this.random = random;
     }
 
-    static Dice of(long seed) {
+    public static Dice of(long seed) {
         return new Dice(new SplittableRandom(seed));
     }
 
-    Dice split() {
+    public Dice split() {
         return new Dice(random.split());
     }
 
     /** Draws a number in [0, bound). */
-    int below(int bound) {
+    public int below(int bound) {
         return random.nextInt(bound);
     }
 
     /** Draws a number in [least, most]. */
-    long between(long least, long most) {
+    public long between(long least, long most) {
         return least >= most ? least : random.nextLong(least, most + 1);
     }
 
@@ -36,19 +36,19 @@ final class Dice {
     }
 
     /** Draws a duration of [least, most] milliseconds. Returns nanoseconds, with microsecond resolution. */
-    long millis(long least, long most) {
+    public long millis(long least, long most) {
         return between(least * 1000, most * 1000) * 1000;
     }
 
-    boolean chance(int percent) {
+    public boolean chance(int percent) {
         return random.nextInt(100) < percent;
     }
 
-    <T> T pick(List<T> from) {
+    public <T> T pick(List<T> from) {
         return from.get(random.nextInt(from.size()));
     }
 
-    long seed() {
+    public long seed() {
         return random.nextLong();
     }
 }

@@ -13,7 +13,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /** The persistent state of one log replica. It survives a power loss. */
-final class Disk {
+public final class Disk {
 
     /** The condition of the disk. */
     enum Health {
@@ -82,7 +82,7 @@ final class Disk {
     }
 
     /** The replicas and their numbers, from the newest configuration entry, committed or not. */
-    SortedMap<NodeName, Integer> peers() {
+    public SortedMap<NodeName, Integer> peers() {
         return configurations.lastEntry().getValue();
     }
 
@@ -91,17 +91,17 @@ final class Disk {
         return configurations.lastKey();
     }
 
-    SortedMap<NodeName, Integer> peersAt(long index) {
+    public SortedMap<NodeName, Integer> peersAt(long index) {
         var known = configurations.floorEntry(index);
         return known == null ? peers() : known.getValue();
     }
 
-    long lastIndex() {
+    public long lastIndex() {
         return purged + entries.size();
     }
 
     /** Entries up to this index exist only in the snapshot. */
-    long purged() {
+    public long purged() {
         return purged;
     }
 
@@ -113,7 +113,7 @@ final class Disk {
         return index == 0 ? 0 : entry(index).term();
     }
 
-    Entry entry(long index) {
+    public Entry entry(long index) {
         return entries.get((int) (index - purged) - 1);
     }
 

@@ -5,10 +5,10 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 
 /** An entry of the simulated log. */
-record Entry(long term, Content content) {
+public record Entry(long term, Content content) {
 
     /** The payload of an entry. */
-    sealed interface Content {}
+    public sealed interface Content {}
 
     /** The first entry of a leader's term. */
     record Opening(NodeName leader) implements Content {}
@@ -19,7 +19,7 @@ record Entry(long term, Content content) {
     /** The replicas and their numbers. It takes effect as soon as it is written. */
     record Peers(SortedMap<NodeName, Integer> peers) implements Content {}
 
-    record Ordered(Call call, Command command) implements Content {}
+    public record Ordered(Call call, Command command) implements Content {}
 
     /** Identifies one submission across forwarding and retries. */
     record Call(NodeName by, int life, long number) {}

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.state.ClusterState;
 
 /** Replicas that have applied the same index have equal states. */
-final class EqualStates implements Invariant {
+public final class EqualStates implements Invariant {
 
     @Override
     public void applied(Machine machine, Agreed first, ClusterState after) {

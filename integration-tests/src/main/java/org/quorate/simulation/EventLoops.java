@@ -21,7 +21,7 @@ import org.quorate.node.Now;
  * Simulates the daemon's {@code Loop} and {@code DcLoop}. Each event is one step of the node controller or of
  * the DC's controller.
  */
-final class EventLoops {
+public final class EventLoops {
 
     static final long USUALLY_SLOWEST = 200_000;
     /** In one of so many runs, a few actions count as the backlog at which the loop gathers its events. */
@@ -56,11 +56,11 @@ final class EventLoops {
         this.performer = performer;
     }
 
-    LocalState local() {
+    public LocalState local() {
         return local;
     }
 
-    DcState dc() {
+    public DcState dc() {
         return dc;
     }
 

@@ -12,7 +12,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
 
 /** After the faults, every voter is a member and every resource that should run is running. */
-final class EverythingRuns implements Invariant {
+public final class EverythingRuns implements Invariant {
 
     @Override
     public void atRest(World world) {

@@ -16,7 +16,7 @@ import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Work;
 
 /** The things that have happened in a run and that justify stopping a service. */
-final class Excuses {
+public final class Excuses {
 
     private final World world;
     /** The services that have failed or were given up, or run together with one, until they start again. */
@@ -37,15 +37,15 @@ final class Excuses {
     }
 
     /** Whether anything has happened for which the DC may stop, demote or move a service. */
-    boolean mayMove() {
+    public boolean mayMove() {
         return mayMove;
     }
 
-    boolean isBroken(Machine machine, ResourceId resource) {
+    public boolean isBroken(Machine machine, ResourceId resource) {
         return broken.contains(new Service(machine, resource)) || machine.behaviour().hasLied();
     }
 
-    boolean isGivenAway(Machine machine, ResourceId resource) {
+    public boolean isGivenAway(Machine machine, ResourceId resource) {
         return givenAway.contains(new Service(machine, resource));
     }
 
@@ -75,7 +75,7 @@ final class Excuses {
         var resource = new ResourceId(call.resource());
         var operation = Invariant.operation(call);
         var expected = !operation.equals("monitor_0")
-                ? FailuresCountOnce.expected(machine, operation, call.resource())
+                ? expected(machine, operation, call.resource())
                 : machine.services().isPromoted(resource)
                         ? ExitCode.PROMOTED
                         : machine.services().isActive(resource) ? ExitCode.OK : ExitCode.NOT_RUNNING;
@@ -123,5 +123,11 @@ final class Excuses {
     private void giveAway(Machine machine, ResourceId resource) {
         mayMove = true;
         world.cib().family(resource).forEach(member -> givenAway.add(new Service(machine, member)));
+    }
+
+    /** The exit code of an operation on a healthy resource. */
+    public static ExitCode expected(Machine machine, String operation, String resource) {
+        return machine.world().hasRoles(new ResourceId(resource))
+                && operation.equals(SimulatedCib.MONITOR_OF_PROMOTED) ? ExitCode.PROMOTED : ExitCode.OK;
     }
 }

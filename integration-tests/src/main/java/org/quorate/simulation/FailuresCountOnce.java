@@ -3,26 +3,18 @@ package org.quorate.simulation;
 import java.util.HashMap;
 import java.util.Map;
 import org.quorate.agent.AgentOutcome;
-import org.quorate.agent.ExitCode;
-import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 
 /** No failure is counted twice: a failcount never exceeds the number of real failures. */
-final class FailuresCountOnce implements Invariant {
+public final class FailuresCountOnce implements Invariant {
 
     private final Map<String, Integer> happened = new HashMap<>();
 
     @Override
     public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
-        if (outcome.code() != expected(machine, operation, resource)) {
+        if (outcome.code() != Excuses.expected(machine, operation, resource)) {
             happened.merge(machine + " " + resource + " " + operation, 1, Integer::sum);
         }
-    }
-
-    /** The exit code of an operation on a healthy resource. */
-    static ExitCode expected(Machine machine, String operation, String resource) {
-        return machine.world().hasRoles(new ResourceId(resource))
-                && operation.equals(SimulatedCib.MONITOR_OF_PROMOTED) ? ExitCode.PROMOTED : ExitCode.OK;
     }
 
     @Override

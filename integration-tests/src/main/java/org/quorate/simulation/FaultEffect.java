@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
 /** The observable effects of faults. They are counted, because a fault without effect tests nothing. */
-enum FaultEffect {
+public enum FaultEffect {
     POWER_LOST, DAEMON_KILLED, DAEMON_STOPPED, STOPPED_AT_START, GUARDIAN_KILLED, //
     DATAGRAM_CUT, STREAM_CUT, DATAGRAM_LOST, DATAGRAM_DOUBLED, DATAGRAM_OVERTAKEN, STREAM_HELD_UP, //
     WRITE_SLOW, DISK_FULL, NO_START_WITHOUT_DISK, SNAPSHOT_TAKEN, SNAPSHOT_INSTALLED, LOG_LAGGED, //

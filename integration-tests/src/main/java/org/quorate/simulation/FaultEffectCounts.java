@@ -9,19 +9,19 @@ import java.util.TreeMap;
 /**
  * Counts how often each fault took effect: {@link FaultEffect}s and the enum constants that describe faults.
  */
-final class FaultEffectCounts {
+public final class FaultEffectCounts {
 
     private final Map<Enum<?>, Integer> counts = new HashMap<>();
 
-    void note(Enum<?> what) {
+    public void note(Enum<?> what) {
         counts.merge(what, 1, Integer::sum);
     }
 
-    synchronized void add(FaultEffectCounts others) {
+    public synchronized void add(FaultEffectCounts others) {
         others.counts.forEach((what, count) -> counts.merge(what, count, Integer::sum));
     }
 
-    int of(Enum<?> what) {
+    public int of(Enum<?> what) {
         return counts.getOrDefault(what, 0);
     }
 

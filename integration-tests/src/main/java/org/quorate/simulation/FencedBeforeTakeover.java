@@ -19,7 +19,7 @@ import org.quorate.state.work.ActionId;
  * A resource that needs fencing is not started or promoted elsewhere until its previous machine has lost
  * power, or has reported it stopped or demoted.
  */
-final class FencedBeforeTakeover implements Invariant {
+public final class FencedBeforeTakeover implements Invariant {
 
     /** The nodes where each resource was started or promoted, and not yet seen to stop. */
     private final Map<ResourceId, SortedSet<NodeName>> holders = new TreeMap<>();

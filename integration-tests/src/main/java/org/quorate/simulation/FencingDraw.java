@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.SimulatedPowerSwitch.Fault;
+import org.quorate.simulation.Trouble.SwitchFault;
 
 /** Adds a random fencing set-up and fencing faults to some scenarios. */
-final class FencingDraw {
+public final class FencingDraw {
 
-    static final ResourceId FIRST_DEVICE = new ResourceId("fence-a");
+    public static final ResourceId FIRST_DEVICE = new ResourceId("fence-a");
     static final ResourceId SECOND_DEVICE = new ResourceId("fence-b");
 
     private static final ResourceId DB = new ResourceId("db");
@@ -28,8 +28,8 @@ final class FencingDraw {
         this.scenario = scenario;
         this.nodes = scenario.shape().machines().keySet().stream()
                 .filter(node -> node.value().startsWith("n")).toList();
-        this.from = ScenarioRunner.BOOT;
-        this.until = ScenarioRunner.calmFrom(scenario);
+        this.from = Scenario.BOOT;
+        this.until = scenario.calmFrom();
     }
 
     Scenario draw() {
@@ -53,7 +53,7 @@ final class FencingDraw {
             int count = 1 + dice.below(3);
             for (int i = 0; i < count; i++) {
                 troubles.add(new Trouble.BadSwitch(dice.between(from, until), dice.millis(1000, 9000),
-                        dice.pick(devices), dice.pick(List.of(Fault.values()))));
+                        dice.pick(devices), dice.pick(List.of(SwitchFault.values()))));
             }
         }
         if (dice.chance(devices.isEmpty() ? 60 : 20)) {

@@ -22,37 +22,37 @@ import org.quorate.model.edit.ConfigurationEdit.Section;
  * @param unguarded nodes without a guardian
  * @param unkillable resources that only their stop or a power loss ends for certain
  */
-record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
+public record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguarded,
         SortedSet<ResourceId> unkillable) {
 
     /** No fencing: every resource can be killed, every node has a guardian, and there is no power switch. */
-    static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),
+    public static final FencingSetup NONE = new FencingSetup(List.of(), Collections.emptySortedSet(),
             Collections.emptySortedSet());
 
     /** The one device that is no path to the switch. It writes to a disk that nobody reads, and succeeds. */
-    static final ResourceId UNREAD_DISK = new ResourceId("disk-of-sbd");
+    public static final ResourceId UNREAD_DISK = new ResourceId("disk-of-sbd");
 
     /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
     private static final AgentName SBD = AgentName.parse("stonith:fence_sbd").orElseThrow();
 
-    FencingSetup {
+    public FencingSetup {
         devices = List.copyOf(devices);
         unguarded = Collections.unmodifiableSortedSet(new TreeSet<>(unguarded));
         unkillable = Collections.unmodifiableSortedSet(new TreeSet<>(unkillable));
     }
 
-    boolean isGuarded(NodeName node) {
+    public boolean isGuarded(NodeName node) {
         return !unguarded.contains(node);
     }
 
-    boolean isUnkillable(ResourceId resource) {
+    public boolean isUnkillable(ResourceId resource) {
         return unkillable.contains(resource.resource());
     }
 
     /** Whether the resource is sure to have stopped on that node after the takeover wait. */
-    boolean isEndedByWaiting(ResourceId resource, NodeName node) {
+    public boolean isEndedByWaiting(ResourceId resource, NodeName node) {
         return isGuarded(node) && !isUnkillable(resource);
     }
 

@@ -8,7 +8,7 @@ import org.quorate.state.PossibleOwner;
  * A resource passes from one incarnation of a node to a later one only if that has had a lease. A takeover
  * counts from the lease of the owner in the log, so it would not wait for one that never had any.
  */
-final class GivenBackUnderLease implements Invariant {
+public final class GivenBackUnderLease implements Invariant {
 
     @Override
     public void agreed(World world, Agreed entry) {

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.simulation.GraceSetup.Release;
-import org.quorate.simulation.Operator.Act;
+import org.quorate.simulation.Trouble.Act;
 
 /** Adds a random {@link GraceSetup} to a scenario, and the hiccups and planned work that graces are for. */
 final class GraceDraw {
@@ -37,7 +37,7 @@ final class GraceDraw {
         int age = dice.below(100);
         var release = age < OLD_TERMS_PERCENT + UPGRADED_PERCENT ? Release.WITHOUT_GRACES : Release.NEWEST;
         if (age < UPGRADED_PERCENT) {
-            troubles.add(new Trouble.Upgrade(ScenarioRunner.BOOT + dice.millis(0, 2000)));
+            troubles.add(new Trouble.Upgrade(Scenario.BOOT + dice.millis(0, 2000)));
         }
         boolean onlyHiccups = dice.chance(ONLY_HICCUPS_PERCENT);
         if (!onlyHiccups) {
@@ -49,7 +49,7 @@ final class GraceDraw {
         if (dice.chance(45)) {
             plannedWork(when());
         }
-        troubles.removeIf(trouble -> trouble.at() >= ScenarioRunner.calmFrom(scenario)
+        troubles.removeIf(trouble -> trouble.at() >= scenario.calmFrom()
                 && !scenario.troubles().contains(trouble));
         return scenario.with(setUp(release))
                 .with(troubles.stream().sorted(Comparator.comparingLong(Trouble::at)).toList());
@@ -61,8 +61,8 @@ final class GraceDraw {
         draw.troubles.addAll(scenario.troubles());
         for (int count = 1 + dice.below(3); count > 0; count--) {
             long near = scenario.troubles().isEmpty() ? draw.when() : dice.pick(scenario.troubles()).at();
-            draw.operate(Math.clamp(near + dice.millis(-120, 40), ScenarioRunner.BOOT,
-                    ScenarioRunner.calmFrom(scenario)), Act.MOVE);
+            draw.operate(Math.clamp(near + dice.millis(-120, 40), Scenario.BOOT,
+                    scenario.calmFrom()), Act.MOVE);
         }
         return draw.troubles.stream().sorted(Comparator.comparingLong(Trouble::at)).toList();
     }
@@ -152,7 +152,7 @@ final class GraceDraw {
     }
 
     private long when() {
-        return dice.between(ScenarioRunner.BOOT, ScenarioRunner.calmFrom(scenario) - 1_000_000_000L);
+        return dice.between(Scenario.BOOT, scenario.calmFrom() - 1_000_000_000L);
     }
 
     private long length() {

@@ -19,51 +19,51 @@ import org.quorate.model.edit.ConfigurationEdit.Section;
  * @param unpausing the nodes that cannot pause a resource
  * @param options the edits that set {@code grace}, {@code on-lease-loss} and {@code quorum-grace}
  */
-record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<NodeName> unpausing,
+public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<NodeName> unpausing,
         List<ConfigurationEdit> options) {
 
     /** The release that the nodes run at first. */
-    enum Release {
+    public enum Release {
         WITHOUT_GRACES, NEWEST
     }
 
     /** A new cluster at its defaults. */
-    static final GraceSetup DEFAULT = new GraceSetup(Release.NEWEST, Collections.emptySortedSet(),
+    public static final GraceSetup DEFAULT = new GraceSetup(Release.NEWEST, Collections.emptySortedSet(),
             Collections.emptySortedSet(), List.of());
     /** A cluster that keeps the terms of an earlier release. */
-    static final GraceSetup OFF = new GraceSetup(Release.WITHOUT_GRACES, Collections.emptySortedSet(),
+    public static final GraceSetup OFF = new GraceSetup(Release.WITHOUT_GRACES, Collections.emptySortedSet(),
             Collections.emptySortedSet(), List.of());
 
-    GraceSetup {
+    public GraceSetup {
         watchdogs = Collections.unmodifiableSortedSet(new TreeSet<>(watchdogs));
         unpausing = Collections.unmodifiableSortedSet(new TreeSet<>(unpausing));
         options = List.copyOf(options);
     }
 
-    static ConfigurationEdit defaultGrace(long millis) {
+    public static ConfigurationEdit defaultGrace(long millis) {
         return new ConfigurationEdit.SetValues(Section.RSC_DEFAULTS,
                 NvSet.of(Map.of("grace", millis + "ms")));
     }
 
-    static ConfigurationEdit quorumGrace(long millis) {
+    public static ConfigurationEdit quorumGrace(long millis) {
         return property("quorum-grace", millis + "ms");
     }
 
-    static ConfigurationEdit property(String name, String value) {
+    public static ConfigurationEdit property(String name, String value) {
         return new ConfigurationEdit.SetValues(Section.PROPERTIES, NvSet.of(Map.of(name, value)));
     }
 
-    GraceSetup with(ConfigurationEdit option) {
+    public GraceSetup with(ConfigurationEdit option) {
         var more = new ArrayList<>(options);
         more.add(option);
         return new GraceSetup(release, watchdogs, unpausing, more);
     }
 
-    boolean hasWatchdog(NodeName node) {
+    public boolean hasWatchdog(NodeName node) {
         return watchdogs.contains(node);
     }
 
-    boolean canPause(NodeName node) {
+    public boolean canPause(NodeName node) {
         return !unpausing.contains(node);
     }
 

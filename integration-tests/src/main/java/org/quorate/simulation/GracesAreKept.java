@@ -17,7 +17,7 @@ import org.quorate.state.work.Work;
 /**
  * No node is fenced or reset inside its grace, and nothing is taken from it. A failed stop is fenced at once.
  */
-final class GracesAreKept implements Invariant {
+public final class GracesAreKept implements Invariant {
 
     /** When each node that is away was lost, or left. */
     private final Map<NodeName, Long> awaySince = new HashMap<>();

@@ -1,7 +1,7 @@
 package org.quorate.simulation;
 
 /** What a node can do to one of its running services without an order. */
-enum Harm {
+public enum Harm {
     /** It is frozen, or killed because the freeze is not certain. */
     PAUSED,
     /** The node begins to stop or demote it. */

@@ -9,10 +9,7 @@ import org.quorate.dc.DcState;
  * Once no fault is at work and all voters run, there is a DC within 2 s. All services run 2 s later, unless
  * an agent, a fence device or the operator stands in the way. A takeover that has begun may add its wait.
  */
-final class HealsInTime implements Invariant {
-
-    /** Elections that fail although heartbeats pass are repeated less and less often, up to this. */
-    static final long BACKING_OFF = 4_800_000_000L;
+public final class HealsInTime implements Invariant {
 
     private static final long DC_WITHIN = 2_000_000_000L;
     private static final long SERVICES_WITHIN = 4_000_000_000L;
@@ -20,13 +17,13 @@ final class HealsInTime implements Invariant {
     private static final long HANDING_OVER = 500_000_000L;
     private static final long LOOK_EVERY = 100_000_000L;
     private static final List<Enum<?>> OBSTACLES = Stream
-            .<Enum<?>[]>of(AgentBehaviour.Defect.values(), SimulatedPowerSwitch.Fault.values(),
+            .<Enum<?>[]>of(AgentBehaviour.Defect.values(), Trouble.SwitchFault.values(),
                     new Enum<?>[]{FaultEffect.SERVICE_FAILED})
             .flatMap(Arrays::stream).toList();
 
     private long dcSeenAt;
     private long backsOffUntil;
-    private long nextLook = ScenarioRunner.BOOT;
+    private long nextLook = Scenario.BOOT;
 
     @Override
     public void afterStep(World world) {
@@ -43,7 +40,7 @@ final class HealsInTime implements Invariant {
             dcSeenAt = now;
         }
         if (now <= world.disturbedUntil() && now > dcSeenAt + HANDING_OVER && countsARemovedVoter(world)) {
-            backsOffUntil = now + BACKING_OFF;
+            backsOffUntil = now + World.BACKING_OFF;
         }
         long healed = Math.max(world.disturbedUntil(), backsOffUntil);
         if (now > healed + DC_WITHIN) {

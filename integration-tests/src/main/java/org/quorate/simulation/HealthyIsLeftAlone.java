@@ -15,7 +15,7 @@ import org.quorate.state.work.ActionId;
  * No service is paused, stopped or killed unless it failed, the operator asked for it, a takeover may have
  * begun, or its {@link Promise} has run out.
  */
-final class HealthyIsLeftAlone implements Invariant {
+public final class HealthyIsLeftAlone implements Invariant {
 
     /**
      * The longest lease of any run, and the time of a quick action. One that began so shortly before the end
@@ -38,7 +38,7 @@ final class HealthyIsLeftAlone implements Invariant {
         }
         boolean takesDown = call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
         if (takesDown && world.cib().services().contains(resource) && machine.services().isHealthy(resource)
-                && world.agenda().now() > ScenarioRunner.BOOT && world.log().newest().hasGraces()) {
+                && world.agenda().now() > Scenario.BOOT && world.log().newest().hasGraces()) {
             require(world.excuses().mayMove(), () -> "the DC orders " + call.action().word() + " " + resource
                     + " on " + machine + ", though nothing has failed, was asked for or was taken over");
         }

@@ -11,7 +11,7 @@ import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 
 /** A property that must always hold. Each has its own class and aborts the run with a {@link Violation}. */
-interface Invariant {
+public interface Invariant {
 
     /** Called after every event, if {@link #checksAfterStep}. */
     default void afterStep(World world) {}
@@ -55,12 +55,12 @@ interface Invariant {
     /** A committed entry, with the states before and after it. */
     record Agreed(long index, Entry.Ordered entry, ClusterState before, ClusterState after) {
 
-        Command command() {
+        public Command command() {
             return entry.command();
         }
 
         /** The actions that this entry has adopted, without those that it carries over. */
-        List<Action> newActions() {
+        public List<Action> newActions() {
             var transition = after.progress().transition();
             return transition.id() == before.progress().transition().id()
                     ? List.of()

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import java.util.ArrayDeque;
 
 /** A daemon's process. Its events run only while it is alive, and are held while it is paused (SIGSTOP). */
-final class Life {
+public final class Life {
 
     /** The nanoseconds between two held events after a resume. */
     private static final long PACE = 30_000;
@@ -15,38 +15,38 @@ final class Life {
     private boolean stopped;
     private int stops;
 
-    Life(Agenda agenda, int number) {
+    public Life(Agenda agenda, int number) {
         this.agenda = agenda;
         this.number = number;
     }
 
     /** The number of this life. It is incremented at each daemon start on the machine. */
-    int number() {
+    public int number() {
         return number;
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return alive;
     }
 
-    boolean isStopped() {
+    public boolean isStopped() {
         return stopped;
     }
 
-    long now() {
+    public long now() {
         return agenda.now();
     }
 
-    void in(long nanos, Runnable what) {
+    public void in(long nanos, Runnable what) {
         agenda.in(nanos, () -> run(what));
     }
 
-    void at(long when, Runnable what) {
+    public void at(long when, Runnable what) {
         agenda.at(when, () -> run(what));
     }
 
     /** Runs now, or after the held events if the process is paused. Does nothing if it is dead. */
-    void run(Runnable what) {
+    public void run(Runnable what) {
         if (!alive) {
             return;
         }
@@ -57,17 +57,17 @@ final class Life {
         }
     }
 
-    void end() {
+    public void end() {
         alive = false;
         held.clear();
     }
 
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 
     /** Resumes the process. Held events run in order, and each takes some time. */
-    void resume() {
+    public void resume() {
         stopped = false;
         drainEvents(++stops);
     }

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import java.time.Instant;
 
 /** The clocks of one machine. They drift, and the wall clock can be set. */
-final class LocalClock {
+public final class LocalClock {
 
     private static final Instant BEGINNING = Instant.parse("2026-01-01T12:00:00Z");
     private static final long MILLION = 1_000_000;
@@ -13,15 +13,19 @@ final class LocalClock {
     private final long bootOffset;
     private long wallOffset;
 
-    /** @param ppm the drift in microseconds per second; at most 100,000, and negative for a slow clock */
-    LocalClock(Agenda agenda, long ppm, long bootOffset) {
+    /**
+     * A clock that drifts from the time of the agenda.
+     *
+     * @param ppm the drift in microseconds per second; at most 100,000, and negative for a slow clock
+     */
+    public LocalClock(Agenda agenda, long ppm, long bootOffset) {
         this.agenda = agenda;
         this.ppm = ppm;
         this.bootOffset = bootOffset;
     }
 
     /** The machine's CLOCK_BOOTTIME. */
-    long boot() {
+    public long boot() {
         return bootOf(agenda.now());
     }
 
@@ -30,7 +34,7 @@ final class LocalClock {
     }
 
     /** The first true time at which this clock shows {@code boot} or more. */
-    long worldAt(long boot) {
+    public long worldAt(long boot) {
         long local = boot - bootOffset;
         long guess = Math.max(0, local - (long) (local * (ppm / (double) (MILLION + ppm))) - 1000);
         while (bootOf(guess) < boot) {
@@ -39,11 +43,11 @@ final class LocalClock {
         return guess;
     }
 
-    Instant wall() {
+    public Instant wall() {
         return BEGINNING.plusNanos(boot() - bootOffset + wallOffset);
     }
 
-    void setWallBy(long nanos) {
+    public void setWallBy(long nanos) {
         wallOffset += nanos;
     }
 }

@@ -3,7 +3,7 @@ package org.quorate.simulation;
 import org.quorate.state.Command;
 
 /** The longest that the configuration has ever let a node keep a resource beyond its lease and budget. */
-final class LongestGrace {
+public final class LongestGrace {
 
     /** The time to stop and the reset, on top of the grace under a watchdog. */
     private static final long WATCHDOG_ADDS = 5_000_000_000L + SimulatedWatchdog.RESET_TAKES.toNanos();
@@ -48,17 +48,17 @@ final class LongestGrace {
     }
 
     /** The longest grace of any resource, and what a watchdog adds. */
-    long ofAnyResource() {
+    public long ofAnyResource() {
         return configured + (world.graces().watchdogs().isEmpty() ? 0 : WATCHDOG_ADDS);
     }
 
     /** Like {@link #ofAnyResource}, and what restarts, shutdowns and maintenance have added. */
-    long withPlannedWork() {
+    public long withPlannedWork() {
         return isUnlimited ? Promise.FOR_EVER : ofAnyResource() + planned;
     }
 
     /** The longest that one change of voters may wait for terms, or for a restart that never ends. */
-    long ofAVoterChange() {
+    public long ofAVoterChange() {
         return ofAnyResource() + planned;
     }
 }

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.quorate.membership.Incarnation;
 
 /** The latest lease end ever reported to a machine, in true time, and the incarnations that had a lease. */
-final class LongestLease {
+public final class LongestLease {
 
     private final Set<Incarnation> holders = new HashSet<>();
     private long until = Long.MIN_VALUE;
@@ -21,7 +21,7 @@ final class LongestLease {
     }
 
     /** Leaves out the leases of a sole voter, which say nothing about its peer. */
-    long confirmedUntil() {
+    public long confirmedUntil() {
         return confirmedUntil;
     }
 
@@ -31,11 +31,11 @@ final class LongestLease {
         until = Long.MIN_VALUE;
     }
 
-    long until() {
+    public long until() {
         return until;
     }
 
-    boolean wasHeldBy(Incarnation incarnation) {
+    public boolean wasHeldBy(Incarnation incarnation) {
         return holders.contains(incarnation);
     }
 }

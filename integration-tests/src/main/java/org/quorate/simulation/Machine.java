@@ -13,7 +13,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
 
 /** One simulated machine, with its clock, disk, guardian, services and current daemon. */
-final class Machine {
+public final class Machine {
 
     private static final long RESTART_DELAY_AFTER_EXIT = 1_000_000_000L;
 
@@ -54,11 +54,11 @@ final class Machine {
         this.guardian = new SimulatedGuardian(this);
     }
 
-    World world() {
+    public World world() {
         return world;
     }
 
-    NodeName name() {
+    public NodeName name() {
         return name;
     }
 
@@ -66,19 +66,19 @@ final class Machine {
         return kind;
     }
 
-    LocalClock clock() {
+    public LocalClock clock() {
         return clock;
     }
 
-    Disk disk() {
+    public Disk disk() {
         return disk;
     }
 
-    Services services() {
+    public Services services() {
         return services;
     }
 
-    AgentBehaviour behaviour() {
+    public AgentBehaviour behaviour() {
         return behaviour;
     }
 
@@ -90,20 +90,19 @@ final class Machine {
         return guardian;
     }
 
-    Promises promises() {
+    public Promises promises() {
         return promises;
     }
 
-    LongestLease longestLease() {
+    public LongestLease longestLease() {
         return longestLease;
     }
 
-    @Nullable
-    SimulatedDaemon daemon() {
+    public @Nullable SimulatedDaemon daemon() {
         return daemon;
     }
 
-    boolean leads() {
+    public boolean leads() {
         var living = daemon;
         return living != null && living.log().leadership() instanceof Leadership.Leads;
     }
@@ -114,7 +113,7 @@ final class Machine {
     }
 
     /** Acts as the supervisor: starts the daemon if there is power and a usable disk. */
-    void startDaemon() {
+    public void startDaemon() {
         if (!powered || daemon != null) {
             return;
         }
@@ -204,7 +203,7 @@ final class Machine {
     }
 
     /** Whether this life of the daemon was asked to leave. */
-    boolean isShuttingDown() {
+    public boolean isShuttingDown() {
         return isShuttingDown;
     }
 
@@ -217,7 +216,7 @@ final class Machine {
         }
     }
 
-    boolean hasLostItsLog() {
+    public boolean hasLostItsLog() {
         return hasLostItsLog;
     }
 
@@ -288,7 +287,7 @@ final class Machine {
         return joinedIn == boots;
     }
 
-    boolean isPowered() {
+    public boolean isPowered() {
         return powered;
     }
 

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import org.quorate.membership.NodeName;
 
 /** Every applied entry is on the disks of a majority, under a replica list that was in force for it. */
-final class MajorityHasEntry implements Invariant {
+public final class MajorityHasEntry implements Invariant {
 
     @Override
     public void agreed(World world, Agreed entry) {

@@ -61,7 +61,7 @@ final class Minimizer {
     private Result shorter(Result best) {
         var scenario = best.scenario();
         long last = scenario.troubles().stream().mapToLong(Trouble::at).max().orElse(0);
-        long chaos = Math.max(0, Math.max(last, 0) + 1_000_000_000L - ScenarioRunner.BOOT);
+        long chaos = Math.max(0, Math.max(last, 0) + 1_000_000_000L - Scenario.BOOT);
         if (chaos >= scenario.chaos().toNanos()) {
             return best;
         }

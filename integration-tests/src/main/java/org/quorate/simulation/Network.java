@@ -8,12 +8,12 @@ import org.quorate.membership.NodeName;
  * The simulated network. Datagrams may be lost, delayed, duplicated or reordered. Streams may be delayed, and
  * carry nothing while cut.
  */
-final class Network {
+public final class Network {
 
     /** One direction between two nodes. */
-    record Way(NodeName from, NodeName to) implements Comparable<Way> {
+    public record Way(NodeName from, NodeName to) implements Comparable<Way> {
 
-        boolean isBetween(NodeName one, NodeName other) {
+        public boolean isBetween(NodeName one, NodeName other) {
             return (from.equals(one) && to.equals(other)) || (from.equals(other) && to.equals(one));
         }
 
@@ -25,7 +25,7 @@ final class Network {
     }
 
     /** The kind of network traffic. */
-    enum Kind {
+    public enum Kind {
         DATAGRAM, STREAM
     }
 
@@ -36,9 +36,9 @@ final class Network {
      * @param slowest the longest delay, in nanoseconds
      * @param doublePercent the share of duplicated datagrams
      */
-    record Weather(int lossPercent, long slowest, int doublePercent) {
+    public record Weather(int lossPercent, long slowest, int doublePercent) {
 
-        static final Weather FAIR = new Weather(0, 1_000_000, 0);
+        public static final Weather FAIR = new Weather(0, 1_000_000, 0);
     }
 
     private static final long QUICKEST = 50_000;
@@ -53,25 +53,25 @@ final class Network {
     private final Map<Way, Long> lastDatagram = new HashMap<>();
     private Weather weather = Weather.FAIR;
 
-    Network(Agenda agenda, Dice dice, FaultEffectCounts happenings) {
+    public Network(Agenda agenda, Dice dice, FaultEffectCounts happenings) {
         this.agenda = agenda;
         this.happenings = happenings;
         this.dice = dice;
     }
 
-    void weather(Weather next) {
+    public void weather(Weather next) {
         weather = next;
     }
 
-    void cut(Kind kind, Way way) {
+    public void cut(Kind kind, Way way) {
         cuts(kind).merge(way, 1, Integer::sum);
     }
 
-    void mend(Kind kind, Way way) {
+    public void mend(Kind kind, Way way) {
         cuts(kind).computeIfPresent(way, (_, count) -> count > 1 ? count - 1 : null);
     }
 
-    boolean isCut(Kind kind, Way way) {
+    public boolean isCut(Kind kind, Way way) {
         return cuts(kind).containsKey(way);
     }
 
@@ -80,7 +80,7 @@ final class Network {
     }
 
     /** Delivers a datagram once, twice or not at all. */
-    void datagram(Way way, Runnable arrival) {
+    public void datagram(Way way, Runnable arrival) {
         if (isCut(Kind.DATAGRAM, way)) {
             happenings.note(FaultEffect.DATAGRAM_CUT);
             return;
@@ -114,7 +114,7 @@ final class Network {
     }
 
     /** Delivers a message in order, unless the path is cut. Packet loss adds delay. */
-    void stream(Way way, Runnable arrival) {
+    public void stream(Way way, Runnable arrival) {
         if (isCut(Kind.STREAM, way)) {
             happenings.note(FaultEffect.STREAM_CUT);
             return;
@@ -134,7 +134,7 @@ final class Network {
     }
 
     /** Delivers a message late, on its own connection. It arrives even if its sender has died. */
-    void straggler(Way way, long delay, Runnable arrival) {
+    public void straggler(Way way, long delay, Runnable arrival) {
         agenda.in(delay, () -> {
             if (!isCut(Kind.STREAM, way)) {
                 arrival.run();

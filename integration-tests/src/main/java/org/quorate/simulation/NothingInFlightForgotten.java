@@ -9,7 +9,7 @@ import org.quorate.state.Command;
 import org.quorate.state.work.ActionId;
 
 /** A member's running action that changes a resource is part of every transition adopted meanwhile. */
-final class NothingInFlightForgotten implements Invariant {
+public final class NothingInFlightForgotten implements Invariant {
 
     private record Begun(Machine machine, Incarnation by) {}
 

@@ -15,7 +15,7 @@ import org.quorate.status.Look;
  * No node's verdict is OK when a service has been down, or no node has been the DC, for 10 s. A service that
  * runs twice ends the run at once ({@link ActiveAtMostOnce}).
  */
-final class OkIsTrue implements Invariant {
+public final class OkIsTrue implements Invariant {
 
     private static final long LIMIT = 10_000_000_000L;
     private static final long CHECK_EVERY = 100_000_000L;
@@ -23,8 +23,8 @@ final class OkIsTrue implements Invariant {
     /** Since when each wrong has lasted, by its words. */
     private final SortedMap<String, Long> wrongs = new TreeMap<>();
     private final Map<SimulatedDaemon, SimulatedVerdict> statuses = new HashMap<>();
-    private long nextCheck = ScenarioRunner.BOOT;
-    private long nextLook = ScenarioRunner.BOOT;
+    private long nextCheck = Scenario.BOOT;
+    private long nextLook = Scenario.BOOT;
 
     @Override
     public void afterStep(World world) {

@@ -14,6 +14,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
+import org.quorate.simulation.Trouble.Act;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -22,14 +23,7 @@ import org.quorate.state.Outcome;
 import org.quorate.state.ownership.Pairs;
 
 /** The simulated administrator. Records which writes were acknowledged. */
-final class Operator {
-
-    /** The operator's commands. */
-    enum Act {
-        WRITE, MOVE, RESTART, CLEANUP, REFRESH, STANDBY, ONLINE, STOP, START, SLOWER, FASTER, //
-        MAINTAIN, END_MAINTENANCE, UNMANAGE, MANAGE, //
-        LONG_GRACE, SHORT_GRACE, NO_GRACE, STOP_ON_LEASE_LOSS, PAUSE_ON_LEASE_LOSS
-    }
+public final class Operator {
 
     /** The attribute name prefix. Each write sets a separate attribute on the first node. */
     private static final String WRITTEN = "written-";
@@ -54,23 +48,23 @@ final class Operator {
     }
 
     /** The writes that were acknowledged, and the index at which each was agreed. */
-    SortedMap<String, Long> acknowledged() {
+    public SortedMap<String, Long> acknowledged() {
         return Collections.unmodifiableSortedMap(acknowledged);
     }
 
     /** Whether a command was typed that may keep a service from running. */
-    boolean hasHeldBack() {
+    public boolean hasHeldBack() {
         return hasHeldBack;
     }
 
-    static boolean has(ClusterState state, String written) {
+    public static boolean has(ClusterState state, String written) {
         return state.configuration().node(FIRST)
                 .filter(node -> node.attributes().values().containsKey(written))
                 .isPresent();
     }
 
     /** Submits the configuration, and retries until it is committed. */
-    void configure(List<ConfigurationEdit> edits) {
+    public void configure(List<ConfigurationEdit> edits) {
         if (world.log().newest().configuration().primitives().isEmpty()) {
             submit(world.machines().getFirst().name(), edit(edits));
             world.agenda().in(Duration.ofMillis(700), () -> configure(edits));

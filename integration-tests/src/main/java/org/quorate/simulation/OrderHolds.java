@@ -21,7 +21,7 @@ import org.quorate.state.work.ActionId;
  * violation, nor is an unmanaged one, which counts as running where its probe failed. Nor is the stop that
  * clears a possible owner, where the resource does not run and the log says so.
  */
-final class OrderHolds implements Invariant {
+public final class OrderHolds implements Invariant {
 
     /** The configuration under which each action was first adopted. A slow node performs it later. */
     private final Map<ActionId, Configuration> adoptedUnder = new HashMap<>();

@@ -10,7 +10,7 @@ import org.quorate.state.work.Work;
  * A machine on which an at-most-one resource is active or promoted is a possible owner in the committed
  * state. The source of a migration does not count as a target, because no other target waits for one.
  */
-final class OwnersAreKnown implements Invariant {
+public final class OwnersAreKnown implements Invariant {
 
     private long changes = -1;
     private long index = -1;

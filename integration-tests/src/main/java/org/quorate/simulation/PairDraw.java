@@ -35,7 +35,7 @@ final class PairDraw {
         }
         if (!power.devices().isEmpty() && dice.chance(30)) {
             troubles.add(new Trouble.BadSwitch(when(), dice.millis(1000, 9000), power.devices().getFirst(),
-                    dice.pick(List.of(SimulatedPowerSwitch.Fault.values()))));
+                    dice.pick(List.of(Trouble.SwitchFault.values()))));
         }
         var cib = scenario.cib() == SimulatedCib.ONE && dice.chance(50)
                 ? SimulatedCib.WITH_SHARED_ADDRESS
@@ -75,6 +75,6 @@ final class PairDraw {
     }
 
     private long when() {
-        return dice.between(ScenarioRunner.BOOT, ScenarioRunner.calmFrom(scenario) - 1_000_000_000L);
+        return dice.between(Scenario.BOOT, scenario.calmFrom() - 1_000_000_000L);
     }
 }

@@ -23,12 +23,12 @@ import org.quorate.state.work.Work;
  * @param lives how long after the lease it is at most paused
  * @param stops how long after the lease a stop may take its time
  */
-record Promise(long grace, long runs, long lives, long stops) {
+public record Promise(long grace, long runs, long lives, long stops) {
 
     /** Longer than any run, and safe to add to a time. */
-    static final long FOR_EVER = Long.MAX_VALUE / 4;
+    public static final long FOR_EVER = Long.MAX_VALUE / 4;
     static final Promise NONE = new Promise(0, 0, 0, 0);
-    static final Promise UNTOUCHED = new Promise(FOR_EVER, FOR_EVER, FOR_EVER, FOR_EVER);
+    public static final Promise UNTOUCHED = new Promise(FOR_EVER, FOR_EVER, FOR_EVER, FOR_EVER);
     static final long DEFAULT_GRACE = 5_000_000_000L;
 
     private static final long STOP_BEFORE_RESET = 5_000_000_000L;
@@ -80,13 +80,13 @@ record Promise(long grace, long runs, long lives, long stops) {
                 && voters.names().stream().allMatch(name -> name.value().startsWith("n"));
     }
 
-    static boolean isUnmanaged(Configuration configuration, ResourceId resource) {
+    public static boolean isUnmanaged(Configuration configuration, ResourceId resource) {
         return OptionCatalog.isOn(configuration, "maintenance-mode")
                 || meta(configuration, resource, "is-managed").filter("false"::equals).isPresent();
     }
 
     /** The shortest silence for which a node is fenced, whatever it runs. */
-    static long beforeFencing(Configuration configuration) {
+    public static long beforeFencing(Configuration configuration) {
         return nanos(configuration.rscDefaults().stream().map(set -> set.values().get("grace"))
                 .filter(Objects::nonNull).findFirst()).orElse(DEFAULT_GRACE);
     }

@@ -21,7 +21,7 @@ import org.quorate.state.ownership.Owners;
  * promise gets weaker with any state that the node applies. It gets stronger only once the node has confirmed
  * its terms.
  */
-final class Promises {
+public final class Promises {
 
     /** A clock that is 1 % fast ends a grace early. */
     private static final int DRIFT_PERCENT = 2;
@@ -113,7 +113,7 @@ final class Promises {
     }
 
     /** A probe's result may be agreed at any time, and then the others wait only for the present lease. */
-    void probed(ResourceId resource) {
+    public void probed(ResourceId resource) {
         var known = kept.get(resource);
         if (known != null && lease != null) {
             // What is held over keeps its isolation budget, which is two thirds of its lease.
@@ -197,23 +197,23 @@ final class Promises {
     }
 
     /** The newest state that the node has applied. */
-    ClusterState applied() {
+    public ClusterState applied() {
         return applied;
     }
 
-    Promise of(ResourceId resource) {
+    public Promise of(ResourceId resource) {
         var known = kept.get(resource);
         return known == null ? Promise.NONE : known.promise;
     }
 
     /** The end of the last lease that covered the resource, in true time. */
-    long leaseEnd(ResourceId resource) {
+    public long leaseEnd(ResourceId resource) {
         var known = kept.get(resource);
         return known == null ? 0 : known.leaseEnd;
     }
 
     /** Whether that part of the resource's promise has run out. */
-    boolean isOver(ResourceId resource, ToLongFunction<Promise> part) {
+    public boolean isOver(ResourceId resource, ToLongFunction<Promise> part) {
         var promise = of(resource);
         return (promise.equals(Promise.NONE) && !isCovered(resource))
                 || hasPassed(part.applyAsLong(promise), leaseEnd(resource));
@@ -227,11 +227,11 @@ final class Promises {
     }
 
     /** Whether any clock can have counted that length since that time. */
-    boolean hasPassed(long length, long since) {
+    public boolean hasPassed(long length, long since) {
         return machine.world().agenda().now() >= since + length - length / 100 * DRIFT_PERCENT - ROUNDING;
     }
 
-    String describe(ResourceId resource) {
+    public String describe(ResourceId resource) {
         return "its lease ended at " + leaseEnd(resource) / 1e9 + ", with " + of(resource);
     }
 }

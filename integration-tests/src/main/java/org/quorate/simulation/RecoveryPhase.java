@@ -11,7 +11,7 @@ import org.quorate.node.LocalState.Phase;
  * The recovery phase after the faults. Services falsely reported as stopped are killed, and running agents
  * stop lying. Once all nodes are back, the operator undoes standby and stop commands and cleans up failures.
  */
-final class RecoveryPhase {
+public final class RecoveryPhase {
 
     private static final long LOOK_EVERY = 250_000_000L;
     /** How long the operator waits for all nodes to be members. */
@@ -30,18 +30,18 @@ final class RecoveryPhase {
     private long watchedUntil = NOT_YET;
     private long nextCleanup;
 
-    RecoveryPhase(World world, Scenario scenario) {
+    public RecoveryPhase(World world, Scenario scenario) {
         this.world = world;
         this.scenario = scenario;
-        this.calm = ScenarioRunner.calmFrom(scenario);
+        this.calm = scenario.calmFrom();
     }
 
     /** Whether the cluster has been observed for long enough. */
-    boolean mayBeOver(long now) {
+    public boolean mayBeOver(long now) {
         return now >= watchedUntil;
     }
 
-    void begin() {
+    public void begin() {
         world.trace().add("!!", () -> "the faults are over");
         for (var machine : world.machines()) {
             for (var resource : List.copyOf(machine.services().active().keySet())) {
@@ -93,7 +93,7 @@ final class RecoveryPhase {
                 // Every node may be stuck leaving behind a failed stop, which only a cleanup ends.
                 nextCleanup = now + PATIENCE;
                 world.machines().stream().filter(RecoveryPhase::isNode)
-                        .forEach(m -> world.operator().act(Operator.Act.CLEANUP, m.name()));
+                        .forEach(m -> world.operator().act(Trouble.Act.CLEANUP, m.name()));
             }
             world.agenda().in(LOOK_EVERY, this::look);
         }
@@ -110,9 +110,9 @@ final class RecoveryPhase {
         AGAIN.stream().skip(1).forEach(after -> world.agenda().in(after, this::endLateStandbys));
         for (long after : AGAIN) {
             world.agenda().in(after + 500_000_000L,
-                    () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.START, by)));
+                    () -> stayingMember().ifPresent(by -> operator.act(Trouble.Act.START, by)));
             world.agenda().in(after + 1_000_000_000L,
-                    () -> stayingMember().ifPresent(by -> operator.act(Operator.Act.CLEANUP, by)));
+                    () -> stayingMember().ifPresent(by -> operator.act(Trouble.Act.CLEANUP, by)));
         }
     }
 
@@ -121,8 +121,8 @@ final class RecoveryPhase {
         var configuration = world.log().newest().configuration();
         if (Promise.isUnmanaged(configuration, SimulatedCib.DB)) {
             var act = OptionCatalog.isOn(configuration, "maintenance-mode")
-                    ? Operator.Act.END_MAINTENANCE
-                    : Operator.Act.MANAGE;
+                    ? Trouble.Act.END_MAINTENANCE
+                    : Trouble.Act.MANAGE;
             world.machines().stream().filter(Machine::leads)
                     .forEach(leader -> world.operator().act(act, leader.name()));
         }

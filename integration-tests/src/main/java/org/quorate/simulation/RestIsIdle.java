@@ -5,7 +5,7 @@ import org.quorate.state.ownership.TermsChanges;
 import org.quorate.transition.Readiness;
 
 /** After a completed transition the next one is empty, and an idle cluster writes nothing. */
-final class RestIsIdle implements Invariant {
+public final class RestIsIdle implements Invariant {
 
     @Override
     public void atRest(World world) {

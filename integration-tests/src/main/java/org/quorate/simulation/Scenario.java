@@ -19,23 +19,25 @@ import org.quorate.model.edit.ConfigurationEdit;
  * @param chaos the length of the fault phase
  * @param power the fencing set-up
  */
-record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeName, Long> ppm,
+public record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeName, Long> ppm,
         Duration chaos, GraceSetup graces,
         List<Trouble> troubles, FencingSetup power) {
 
+    /** The fault-free time at the start, in nanoseconds. */
+    public static final long BOOT = 3_000_000_000L;
     /** Clocks drift by at most 1 %, the bound that the takeover margin is designed for. */
-    static final long DRIFT_BOUND = 10_000;
+    public static final long DRIFT_BOUND = 10_000;
 
     private static final int PROMOTABLES_PERCENT = 40;
     private static final int MIGRATING_PERCENT = 25;
     private static final int INSTANCES_PERCENT = 25;
     private static final int SLOW_DECISIONS_PERCENT = 20;
 
-    Scenario {
+    public Scenario {
         troubles = List.copyOf(troubles);
     }
 
-    static Scenario draw(long seed, ClusterShape shape) {
+    public static Scenario draw(long seed, ClusterShape shape) {
         return draw(seed, shape, DRIFT_BOUND);
     }
 
@@ -46,7 +48,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** Like {@link #draw}, but without the set-ups and troubles of {@link GraceDraw}. */
-    static Scenario withDefaultGraces(long seed, ClusterShape shape, long drift) {
+    public static Scenario withDefaultGraces(long seed, ClusterShape shape, long drift) {
         var scenario = withQuickDecisions(seed, shape, drift);
         var dice = Dice.of(~seed * 47 + shape.machines().size());
         if (!dice.chance(SLOW_DECISIONS_PERCENT)) {
@@ -71,7 +73,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** Like {@link #draw}, but without live migration. */
-    static Scenario withoutMigration(long seed, ClusterShape shape, long drift) {
+    public static Scenario withoutMigration(long seed, ClusterShape shape, long drift) {
         var scenario = withoutFencing(seed, shape, drift);
         var dice = Dice.of(~seed * 41 + shape.machines().size());
         var promoting = dice.chance(PROMOTABLES_PERCENT)
@@ -81,7 +83,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** Like {@link #draw}, but nothing needs fencing, and nothing is promoted. */
-    static Scenario withoutFencing(long seed, ClusterShape shape, long drift) {
+    public static Scenario withoutFencing(long seed, ClusterShape shape, long drift) {
         var scenario = withFixedVoters(seed, shape, drift);
         var later = new TroubleDraw(Dice.of(~seed * 31 + shape.machines().size()), shape,
                 Duration.ofSeconds(3), scenario.chaos());
@@ -89,7 +91,7 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** Like {@link #draw}, but without voter changes and snapshots. */
-    static Scenario withFixedVoters(long seed, ClusterShape shape, long drift) {
+    public static Scenario withFixedVoters(long seed, ClusterShape shape, long drift) {
         var dice = Dice.of(seed * 31 + shape.word().length() * 7L + shape.machines().size());
         var ppm = new TreeMap<NodeName, Long>();
         shape.machines().keySet()
@@ -103,18 +105,18 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** The machines that join later, when a trouble adds them as voters. */
-    List<NodeName> spares() {
+    public List<NodeName> spares() {
         return troubles.stream().filter(Trouble.VoterComes.class::isInstance)
                 .map(trouble -> ((Trouble.VoterComes) trouble).node())
                 .filter(node -> !shape.machines().containsKey(node)).distinct().toList();
     }
 
     /** A scenario whose only troubles are one story, with details drawn from the seed. */
-    static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story) {
+    public static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story) {
         return directed(seed, shape, story, DRIFT_BOUND);
     }
 
-    static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story, long drift) {
+    public static Scenario directed(long seed, ClusterShape shape, ScriptedTroubles.Story story, long drift) {
         var drawn = withoutFencing(seed, shape, drift).lasting(Duration.ofSeconds(8))
                 .with(story.power());
         var from = Duration.ofSeconds(3);
@@ -124,29 +126,34 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
     }
 
     /** This scenario with live migration. */
-    Scenario migrating() {
+    public Scenario migrating() {
         return with(SimulatedCib.MIGRATING).with(GraceDraw.withMoves(Dice.of(~seed * 59), this));
     }
 
-    Scenario with(SimulatedCib other) {
+    public Scenario with(SimulatedCib other) {
         return new Scenario(seed, shape, other, ppm, chaos, graces, troubles, power);
     }
 
-    Scenario with(GraceSetup other) {
+    public Scenario with(GraceSetup other) {
         return new Scenario(seed, shape, cib, ppm, chaos, other, troubles, power);
     }
 
+    /** When the faults end, in nanoseconds. */
+    public long calmFrom() {
+        return BOOT + chaos.toNanos();
+    }
+
     /** The time that the cluster has to recover. */
-    Duration rest() {
+    public Duration rest() {
         return graces.rest();
     }
 
-    Scenario with(FencingSetup other) {
+    public Scenario with(FencingSetup other) {
         return new Scenario(seed, shape, cib, ppm, chaos, graces, troubles, other);
     }
 
     /** The edits with which the operator configures the cluster. */
-    List<ConfigurationEdit> edits() {
+    public List<ConfigurationEdit> edits() {
         var edits = new ArrayList<>(cib.edits());
         edits.addAll(power.edits(new TreeSet<>(shape.machines().keySet())));
         edits.addAll(graces.options());
@@ -157,33 +164,33 @@ record Scenario(long seed, ClusterShape shape, SimulatedCib cib, SortedMap<NodeN
         return dice.chance(50) ? drift : -drift;
     }
 
-    Scenario with(List<Trouble> fewer) {
+    public Scenario with(List<Trouble> fewer) {
         return new Scenario(seed, shape, cib, ppm, chaos, graces, fewer, power);
     }
 
-    Scenario lasting(Duration shorter) {
+    public Scenario lasting(Duration shorter) {
         return new Scenario(seed, shape, cib, ppm, shorter, graces, troubles, power);
     }
 
-    Scenario without(int index) {
+    public Scenario without(int index) {
         var fewer = new ArrayList<>(troubles);
         fewer.remove(index);
         return with(fewer);
     }
 
-    Scenario withoutDrift() {
+    public Scenario withoutDrift() {
         var exact = new TreeMap<>(ppm);
         exact.replaceAll((_, _) -> 0L);
         return new Scenario(seed, shape, cib, exact, chaos, graces, troubles, power);
     }
 
     /** The same story, with other random choices during the run. */
-    Scenario timedBy(long other) {
+    public Scenario timedBy(long other) {
         return new Scenario(other, shape, cib, ppm, chaos, graces, troubles, power);
     }
 
     /** The set-up as far as it is not the plainest, and then the troubles in their order. */
-    List<String> story() {
+    public List<String> story() {
         var lines = new ArrayList<>(List.of(shape.word() + " nodes run " + cib));
         if (!equals(withoutDrift())) {
             lines.add("their clocks drift by " + ppm + " ppm");

@@ -6,8 +6,6 @@ import java.util.Optional;
 /** Runs one scenario to its end, or to the first violation. */
 final class ScenarioRunner {
 
-    /** The fault-free time at the start, in nanoseconds. */
-    static final long BOOT = 3_000_000_000L;
     /** More events than this in one run indicate a livelock. */
     private static final long MOST_STEPS = 60_000;
     /** A long run may have one more event for each of these. */
@@ -33,10 +31,6 @@ final class ScenarioRunner {
         String broken() {
             return violation.map(Violation::invariant).orElse("");
         }
-    }
-
-    static long calmFrom(Scenario scenario) {
-        return BOOT + scenario.chaos().toNanos();
     }
 
     static List<Invariant> invariants() {
@@ -89,7 +83,7 @@ final class ScenarioRunner {
         for (var trouble : scenario.troubles()) {
             agenda.at(trouble.at(), () -> world.troubleMaker().begin(trouble));
         }
-        long calm = calmFrom(scenario);
+        long calm = scenario.calmFrom();
         var recovery = new RecoveryPhase(world, scenario);
         agenda.at(calm, recovery::begin);
         long rest = scenario.rest().toNanos();

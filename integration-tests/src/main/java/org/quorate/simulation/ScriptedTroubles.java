@@ -16,10 +16,10 @@ import org.quorate.simulation.Trouble.Target;
  * Scripted sequences of troubles that lead to two owners if a safety rule is missing. Random draws would
  * rarely produce them.
  */
-final class ScriptedTroubles {
+public final class ScriptedTroubles {
 
     /** The scripted sequences. The method that builds each one describes it. */
-    enum Story {
+    public enum Story {
 
         CONFIRMER_RESTARTS, CHAIN_OF_LOSSES, LAGGING_VOTER, RESTARTED_TWICE, PARTLY_CUT_THEN_RESTARTED, //
         CUT_OFF_FROM_THE_LOG, STOPS_HANG, STOPPED_BETWEEN_DECISION_AND_ACT, BUSY_LEADER_CUT, //
@@ -155,7 +155,7 @@ final class ScriptedTroubles {
     private List<Trouble> cutOffFromTheLog(long at) {
         long length = dice.millis(5200, 8000);
         return List.of(strike(at, length, Target.ACTIVE, Reaction.CUT_LOG), stalled(at),
-                new Trouble.Operation(at + dice.millis(10, 100), Operator.Act.WRITE,
+                new Trouble.Operation(at + dice.millis(10, 100), Trouble.Act.WRITE,
                         node()));
     }
 
@@ -170,7 +170,7 @@ final class ScriptedTroubles {
     /** The daemon checks its lease, is paused, and then acts. */
     private List<Trouble> stoppedBetweenDecisionAndAct(long at) {
         return List.of(new Trouble.StoppedAtStart(at, length(), node()),
-                new Trouble.Operation(at + dice.millis(1, 100), Operator.Act.RESTART, node()));
+                new Trouble.Operation(at + dice.millis(1, 100), Trouble.Act.RESTART, node()));
     }
 
     /**
@@ -180,7 +180,7 @@ final class ScriptedTroubles {
     private List<Trouble> lostWithAYoungLease(long at, Reaction then) {
         long length = dice.millis(7000, 8000);
         return List.of(strike(at, length, Target.ACTIVE, Reaction.LAG), stalled(at),
-                new Trouble.Operation(at + dice.millis(10, 100), Operator.Act.WRITE, node()),
+                new Trouble.Operation(at + dice.millis(10, 100), Trouble.Act.WRITE, node()),
                 new Ambush(at, length(), Moment.DECLARED_LOST, 0, Reaction.HANGING_AGENTS, 0),
                 new Ambush(at, length(), Moment.DECLARED_LOST, 0, then, dice.millis(0, 5)));
     }
@@ -203,9 +203,9 @@ final class ScriptedTroubles {
 
     /** Failure detection is shortened while the owner lags. The owner still uses the longer lease. */
     private List<Trouble> timesShortened(long at) {
-        return List.of(new Trouble.Operation(at, Operator.Act.SLOWER, node()),
+        return List.of(new Trouble.Operation(at, Trouble.Act.SLOWER, node()),
                 strike(at + 900_000_000, dice.millis(7000, 8000), Target.ACTIVE, Reaction.LAG),
-                new Trouble.Operation(at + 950_000_000, Operator.Act.FASTER, node()),
+                new Trouble.Operation(at + 950_000_000, Trouble.Act.FASTER, node()),
                 strike(at + dice.millis(1500, 2200), length(), Target.ACTIVE, Reaction.HANGING_AGENTS),
                 strike(at + dice.millis(2250, 2500), dice.millis(3000, 6000), Target.ACTIVE, Reaction.CUT));
     }
@@ -216,22 +216,22 @@ final class ScriptedTroubles {
      */
     private List<Trouble> fencedLate(long at) {
         long again = at + dice.millis(3600, 4400);
-        return List.of(new Trouble.Operation(at, Operator.Act.STANDBY, SECOND),
-                new Trouble.Operation(at, Operator.Act.STANDBY, new NodeName("n3")),
+        return List.of(new Trouble.Operation(at, Trouble.Act.STANDBY, SECOND),
+                new Trouble.Operation(at, Trouble.Act.STANDBY, new NodeName("n3")),
                 new Trouble.BadSwitch(at, 2_500_000_000L, FencingDraw.FIRST_DEVICE,
-                        SimulatedPowerSwitch.Fault.ANSWERS_LATE),
+                        Trouble.SwitchFault.ANSWERS_LATE),
                 strike(at + 700_000_000, dice.millis(800, 1200), Target.ACTIVE, Reaction.CUT),
-                new Trouble.Operation(again, Operator.Act.ONLINE, SECOND),
+                new Trouble.Operation(again, Trouble.Act.ONLINE, SECOND),
                 strike(again - 20_000_000, 4_000_000_000L, Target.ACTIVE, Reaction.HANGING_AGENTS),
                 new Trouble.BadSwitch(again - 10_000_000, 4_000_000_000L, FencingDraw.FIRST_DEVICE,
-                        SimulatedPowerSwitch.Fault.REQUEST_LOST),
+                        Trouble.SwitchFault.REQUEST_LOST),
                 strike(again, 4_000_000_000L, Target.ACTIVE, Reaction.CUT));
     }
 
     private List<Trouble> stoppedAtEveryStart(long at) {
         return List.of(new Trouble.StoppedAtStart(at, length(), FIRST),
                 new Trouble.StoppedAtStart(at, length(), SECOND),
-                new Trouble.Operation(at + 1_000_000, Operator.Act.RESTART, node()));
+                new Trouble.Operation(at + 1_000_000, Trouble.Act.RESTART, node()));
     }
 
     private NodeName node() {
@@ -249,7 +249,7 @@ final class ScriptedTroubles {
         var moment = dice.pick(List.of(Moment.STOP_ADOPTED, Moment.START_ADOPTED, Moment.STARTS));
         return List.of(new Ambush(at, dice.millis(600, 2500), moment, 0, Reaction.CUT, dice.millis(0, 30)),
                 new Trouble.Operation(at + dice.millis(1, 100),
-                        dice.pick(List.of(Operator.Act.RESTART, Operator.Act.MOVE)),
+                        dice.pick(List.of(Trouble.Act.RESTART, Trouble.Act.MOVE)),
                         node()));
     }
 
@@ -262,9 +262,9 @@ final class ScriptedTroubles {
         long moved = at + dice.millis(600, 900);
         return List.of(new Trouble.LateResults(at, late, FIRST), new Trouble.LateResults(at, late, SECOND),
                 new Ambush(at, 50_000_000, Moment.ACTIVE, 0, Reaction.RESTART_DAEMON, dice.millis(0, 10)),
-                new Trouble.Operation(at + 1_000_000, Operator.Act.RESTART, FIRST),
+                new Trouble.Operation(at + 1_000_000, Trouble.Act.RESTART, FIRST),
                 strike(moved - dice.millis(0, 100), length(), Target.ACTIVE, Reaction.HANGING_AGENTS),
-                new Trouble.Operation(moved, Operator.Act.MOVE, FIRST),
-                new Trouble.Operation(moved + 1_000_000, Operator.Act.MOVE, SECOND));
+                new Trouble.Operation(moved, Trouble.Act.MOVE, FIRST),
+                new Trouble.Operation(moved + 1_000_000, Trouble.Act.MOVE, SECOND));
     }
 }

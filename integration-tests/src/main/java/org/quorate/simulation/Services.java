@@ -15,10 +15,10 @@ import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
 
 /** The true state of a machine's services and running agents, whatever the cluster believes. */
-final class Services {
+public final class Services {
 
     /** Whether the cluster can know that a service is active. */
-    enum Truth {
+    public enum Truth {
         HONEST,
         /** The service has migrated here, and no local agent has seen it yet. */
         ARRIVED,
@@ -52,7 +52,7 @@ final class Services {
         return changes;
     }
 
-    SortedMap<ResourceId, Truth> active() {
+    public SortedMap<ResourceId, Truth> active() {
         return Collections.unmodifiableSortedMap(active);
     }
 
@@ -60,19 +60,19 @@ final class Services {
      * The roles that must be exclusive: active primitives and promoted clones. A unique clone counts twice:
      * each instance, and the clone itself where an instance is promoted.
      */
-    SortedMap<ResourceId, Truth> owned() {
+    public SortedMap<ResourceId, Truth> owned() {
         return Collections.unmodifiableSortedMap(owned);
     }
 
-    boolean isActive(ResourceId resource) {
+    public boolean isActive(ResourceId resource) {
         return active.containsKey(resource);
     }
 
-    SortedSet<ResourceId> promoted() {
+    public SortedSet<ResourceId> promoted() {
         return Collections.unmodifiableSortedSet(promoted);
     }
 
-    boolean isPromoted(ResourceId resource) {
+    public boolean isPromoted(ResourceId resource) {
         return promoted.contains(resource);
     }
 
@@ -155,7 +155,7 @@ final class Services {
     }
 
     /** The resources with a record of a pause. */
-    SortedSet<ResourceId> paused() {
+    public SortedSet<ResourceId> paused() {
         return Collections.unmodifiableSortedSet(paused);
     }
 
@@ -164,12 +164,12 @@ final class Services {
     }
 
     /** Whether the service has processes that a thaw would wake. */
-    boolean isFrozen(ResourceId resource) {
+    public boolean isFrozen(ResourceId resource) {
         return frozen.containsKey(resource);
     }
 
     /** Whether the service ended here without a stop action, so not by the cluster's decision. */
-    boolean hasDied(ResourceId resource) {
+    public boolean hasDied(ResourceId resource) {
         return died.containsKey(resource);
     }
 
@@ -179,13 +179,13 @@ final class Services {
     }
 
     /** Whether the service runs or is frozen, and nobody was told otherwise. */
-    boolean isHealthy(ResourceId resource) {
+    public boolean isHealthy(ResourceId resource) {
         var asleep = frozen.get(resource);
         return (asleep == null ? active.get(resource) : asleep.truth()) == Truth.HONEST;
     }
 
     /** Whether an agent is at work on the service that does more than look at it. */
-    boolean isChanging(ResourceId resource) {
+    public boolean isChanging(ResourceId resource) {
         return runs.stream()
                 .anyMatch(run -> run.resource().equals(resource) && run.action() != AgentAction.MONITOR);
     }

@@ -10,7 +10,7 @@ import org.quorate.state.ownership.Owners;
  * A node of a pair shoots only after the grace without a lease. It never does in standby, in maintenance, or
  * while either node owns something unmanaged.
  */
-final class ShotsAreEarned implements Invariant {
+public final class ShotsAreEarned implements Invariant {
 
     @Override
     public void shoots(Machine machine, Machine target) {

@@ -12,7 +12,7 @@ import org.quorate.simulation.AgentBehaviour.AgentRunPlan;
 import org.quorate.state.Boot;
 
 /** One run of an agent. Its process may outlive the daemon that started it. */
-final class SimulatedAgentRun {
+public final class SimulatedAgentRun {
 
     private final Machine machine;
     private final AgentCall call;
@@ -139,7 +139,7 @@ final class SimulatedAgentRun {
     }
 
     /** The target of a live migration. */
-    static NodeName target(AgentCall call) {
+    public static NodeName target(AgentCall call) {
         return new NodeName(call.meta().getOrDefault("migrate_target", ""));
     }
 

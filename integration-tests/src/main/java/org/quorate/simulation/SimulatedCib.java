@@ -21,7 +21,7 @@ import org.quorate.model.edit.ConfigurationEdit;
  * The configuration of a simulated cluster. Resources named {@code ip...} and fence devices
  * ({@code fence...}) may run on several machines.
  */
-enum SimulatedCib {
+public enum SimulatedCib {
 
     ONE, ORDERED, GROUP, WITH_SHARED_ADDRESS,
     /** {@code db} runs everywhere, and is promoted on one machine. */
@@ -34,12 +34,12 @@ enum SimulatedCib {
     INSTANCES;
 
     /** The basic configurations, which have no promotable clone. */
-    static final List<SimulatedCib> PLAIN = List.of(values()).subList(0, 4);
+    public static final List<SimulatedCib> PLAIN = List.of(values()).subList(0, 4);
     static final List<SimulatedCib> PROMOTABLES = List.of(PROMOTABLE, WITH_PROMOTED);
 
     /** The operation key of the promoted role's monitor. */
-    static final String MONITOR_OF_PROMOTED = "monitor_1000";
-    static final ResourceId DB = new ResourceId("db");
+    public static final String MONITOR_OF_PROMOTED = "monitor_1000";
+    public static final ResourceId DB = new ResourceId("db");
     private static final ResourceId CLONE = new ResourceId("db-clone");
     private static final Map<SimulatedCib, List<ResourceId>> SERVICES = Map.of( //
             ORDERED, List.of(DB, id("web")), MIGRATING, List.of(DB, id("web")), //
@@ -107,7 +107,7 @@ enum SimulatedCib {
     }
 
     /** The action that makes a machine the resource's owner. */
-    Claim claim(ResourceId resource) {
+    public Claim claim(ResourceId resource) {
         if (resource.value().startsWith("ip") || resource.value().startsWith("fence")) {
             return Claim.NOTHING;
         }
@@ -115,12 +115,12 @@ enum SimulatedCib {
     }
 
     /** The resources that agents run, without fence devices. */
-    List<ResourceId> services() {
+    public List<ResourceId> services() {
         return SERVICES.getOrDefault(this, List.of(DB));
     }
 
     /** The resources that must run together with this one, and itself. */
-    List<ResourceId> family(ResourceId resource) {
+    public List<ResourceId> family(ResourceId resource) {
         return switch (this) {
             case ORDERED, MIGRATING, WITH_PROMOTED ->
                 services().contains(resource) ? services() : List.of(resource);
@@ -130,12 +130,12 @@ enum SimulatedCib {
     }
 
     /** Whether a pause removes an address of the resource, which its start must bring back. */
-    static boolean hasAddress(ResourceId resource) {
+    public static boolean hasAddress(ResourceId resource) {
         return resource.value().equals("web");
     }
 
     /** Whether the resource is promotable. */
-    boolean hasRoles(ResourceId resource) {
+    public boolean hasRoles(ResourceId resource) {
         return resource.resource().equals(DB) && (PROMOTABLES.contains(this) || this == INSTANCES);
     }
 

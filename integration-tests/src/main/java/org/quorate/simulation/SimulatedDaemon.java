@@ -24,7 +24,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 
 /** One life of a simulated daemon. It wires the product's pure code together as quorated does. */
-final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
+public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
 
     private static final long TOKEN_LIMIT = 60_000_000_000L;
 
@@ -74,7 +74,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         machine.world().seams().begun(this);
     }
 
-    Machine machine() {
+    public Machine machine() {
         return machine;
     }
 
@@ -143,7 +143,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         SimulatedAgentRun.begin(machine, call, SimulatedAgentRun.Purpose.ORDERED, _ -> {});
     }
 
-    Life life() {
+    public Life life() {
         return life;
     }
 
@@ -151,11 +151,11 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         return log;
     }
 
-    SimulatedHeartbeats heartbeats() {
+    public SimulatedHeartbeats heartbeats() {
         return heartbeats;
     }
 
-    EventLoops loops() {
+    public EventLoops loops() {
         return loops;
     }
 
@@ -164,7 +164,7 @@ final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site {
         return state;
     }
 
-    boolean isQuorate() {
+    public boolean isQuorate() {
         return isQuorate;
     }
 

@@ -15,7 +15,7 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 
 /** The heartbeats of one life: steps the core as {@code Heartbeats} does, on virtual time. */
-final class SimulatedHeartbeats {
+public final class SimulatedHeartbeats {
 
     /** A datagram with the fields for replay protection. */
     record Datagram(NodeName from, int fromLife, int toLife, long sequence, Message message) {}
@@ -40,7 +40,7 @@ final class SimulatedHeartbeats {
         state = machine.world().seams().begin(known, machine.clock().boot());
     }
 
-    HeartbeatState state() {
+    public HeartbeatState state() {
         return state;
     }
 

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
+import org.quorate.simulation.Trouble.SwitchFault;
 
 /**
  * The power switch behind the fence devices. A reported success is always true: the machine was powered off
@@ -15,35 +16,21 @@ import org.quorate.model.ResourceId;
  */
 final class SimulatedPowerSwitch {
 
-    /** A way in which a fence device misbehaves. */
-    enum Fault {
-        /** The device reports a failure. */
-        FAILS,
-        /** The request never reaches the device. */
-        REQUEST_LOST,
-        /** The device cuts the power, but its answer is lost. */
-        ANSWER_LOST,
-        /** The device cuts the power promptly, but answers much later. */
-        ANSWERS_LATE,
-        /** The device is slow, and may act after the timeout. */
-        SLOW
-    }
-
     private final World world;
     private final Dice dice;
-    private final Map<ResourceId, Map<Fault, Integer>> faults = new HashMap<>();
+    private final Map<ResourceId, Map<SwitchFault, Integer>> faults = new HashMap<>();
 
     SimulatedPowerSwitch(World world, Dice dice) {
         this.world = world;
         this.dice = dice;
     }
 
-    void addFault(ResourceId device, Fault fault) {
-        faults.computeIfAbsent(device, _ -> new EnumMap<>(Fault.class)).merge(fault, 1, Integer::sum);
+    void addFault(ResourceId device, SwitchFault fault) {
+        faults.computeIfAbsent(device, _ -> new EnumMap<>(SwitchFault.class)).merge(fault, 1, Integer::sum);
     }
 
-    void mend(ResourceId device, Fault fault) {
-        faults.getOrDefault(device, new EnumMap<>(Fault.class))
+    void mend(ResourceId device, SwitchFault fault) {
+        faults.getOrDefault(device, new EnumMap<>(SwitchFault.class))
                 .computeIfPresent(fault, (_, count) -> count > 1 ? count - 1 : null);
     }
 

@@ -6,10 +6,10 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.state.Guard;
 
 /** Resets the machine if a resource that killing cannot end is still up at the reset time of its hold. */
-final class SimulatedWatchdog {
+public final class SimulatedWatchdog {
 
     /** The longest time from the guardian's last decision to feed the watchdog until the reset. */
-    static final Duration RESET_TAKES = Duration.ofMillis(2500);
+    public static final Duration RESET_TAKES = Duration.ofMillis(2500);
     /** How much sooner the reset may come. */
     private static final long EARLY = 1_500_000_000L;
 

@@ -7,7 +7,7 @@ import org.quorate.state.ownership.OtherOwner;
  * No stop or demotion is ended before its timeout while no other node may claim the resource, or one whose
  * stop waits behind it.
  */
-final class StopsAreNotCutShort implements Invariant {
+public final class StopsAreNotCutShort implements Invariant {
 
     @Override
     public void harms(Machine machine, ResourceId resource, Harm harm) {

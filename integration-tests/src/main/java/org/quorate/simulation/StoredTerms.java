@@ -11,12 +11,12 @@ import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
 
 /** The little that the invariants read of the terms in the log. */
-final class StoredTerms {
+public final class StoredTerms {
 
     private StoredTerms() {}
 
     /** How long the others wait for the node's resource; empty if waiting is not enough for them. */
-    static Optional<Duration> waitedFor(ClusterState state, ResourceId resource, NodeName node) {
+    public static Optional<Duration> waitedFor(ClusterState state, ResourceId resource, NodeName node) {
         var owners = state.resource(resource).owners().stream().filter(owner -> owner.node().equals(node))
                 .toList();
         return owners.stream().allMatch(StoredTerms::endsByItself)

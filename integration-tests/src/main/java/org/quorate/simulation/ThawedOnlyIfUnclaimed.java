@@ -8,7 +8,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /** A frozen process never wakes after another node has run the resource. Its memory would be out of date. */
-final class ThawedOnlyIfUnclaimed implements Invariant {
+public final class ThawedOnlyIfUnclaimed implements Invariant {
 
     /** The nodes on which a resource was frozen while it ran elsewhere. */
     private final Map<ResourceId, Set<NodeName>> outdated = new HashMap<>();

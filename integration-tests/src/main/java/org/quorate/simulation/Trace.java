@@ -6,10 +6,10 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 /** The trace of a run, one line per event. Lines are formatted only if the trace has a reader. */
-final class Trace {
+public final class Trace {
 
     /** Whether the trace will be read. */
-    enum Reader {
+    public enum Reader {
         NOBODY, SOMEBODY
     }
 
@@ -17,18 +17,18 @@ final class Trace {
     private final Reader reader;
     private final List<String> lines = new ArrayList<>();
 
-    Trace(Agenda agenda, Reader reader) {
+    public Trace(Agenda agenda, Reader reader) {
         this.agenda = agenda;
         this.reader = reader;
     }
 
-    void add(Object who, Supplier<String> what) {
+    public void add(Object who, Supplier<String> what) {
         if (reader == Reader.SOMEBODY) {
             lines.add(String.format(Locale.ROOT, "%12.6f %-4s %s", agenda.now() / 1e9, who, what.get()));
         }
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(lines);
     }
 }

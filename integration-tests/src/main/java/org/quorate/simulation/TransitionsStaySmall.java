@@ -7,7 +7,7 @@ import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
 
 /** While a slow action is in flight, new decisions do not add the same work again and again. */
-final class TransitionsStaySmall implements Invariant {
+public final class TransitionsStaySmall implements Invariant {
 
     /** One in flight, one ordered after another action, and one that was requested again. */
     private static final int MOST = 3;

@@ -9,7 +9,7 @@ import org.quorate.simulation.Network.Way;
 import org.quorate.simulation.Network.Weather;
 
 /** A fault or an operator's action, drawn before the run starts. Times are in nanoseconds. */
-sealed interface Trouble {
+public sealed interface Trouble {
 
     /** The start time. */
     long at();
@@ -96,7 +96,7 @@ sealed interface Trouble {
 
     /** A fence device misbehaves. */
     record BadSwitch(long at, long length, ResourceId device,
-            SimulatedPowerSwitch.Fault fault) implements Trouble {}
+            SwitchFault fault) implements Trouble {}
 
     /**
      * A machine is unplugged. After {@code length} an operator confirms it dead. After the same time again it
@@ -104,7 +104,7 @@ sealed interface Trouble {
      */
     record ConfirmedDead(long at, long length, NodeName node) implements Trouble {}
 
-    record Operation(long at, Operator.Act act, NodeName node) implements Trouble {}
+    record Operation(long at, Act act, NodeName node) implements Trouble {}
 
     /** A fault that is triggered by an event, at a critical moment. */
     record Ambush(long at, long length, Moment moment, int afterTimes, Reaction reaction,
@@ -150,5 +150,26 @@ sealed interface Trouble {
         CUT_OFF_WITH_ONE,
         /** The DC declares the machine lost although it holds a lease, as after a long stall of its log. */
         LOST_WITH_A_LEASE
+    }
+
+    /** The operator's commands. */
+    enum Act {
+        WRITE, MOVE, RESTART, CLEANUP, REFRESH, STANDBY, ONLINE, STOP, START, SLOWER, FASTER, //
+        MAINTAIN, END_MAINTENANCE, UNMANAGE, MANAGE, //
+        LONG_GRACE, SHORT_GRACE, NO_GRACE, STOP_ON_LEASE_LOSS, PAUSE_ON_LEASE_LOSS
+    }
+
+    /** A way in which a fence device misbehaves. */
+    enum SwitchFault {
+        /** The device reports a failure. */
+        FAILS,
+        /** The request never reaches the device. */
+        REQUEST_LOST,
+        /** The device cuts the power, but its answer is lost. */
+        ANSWER_LOST,
+        /** The device cuts the power promptly, but answers much later. */
+        ANSWERS_LATE,
+        /** The device is slow, and may act after the timeout. */
+        SLOW
     }
 }

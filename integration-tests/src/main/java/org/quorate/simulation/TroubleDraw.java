@@ -21,7 +21,7 @@ final class TroubleDraw {
 
     /** Extending these lists would change every seed's scenario. */
     private static final List<Moment> MOMENTS = List.of(Moment.values()).subList(0, 7);
-    private static final List<Operator.Act> ACTS = List.of(Operator.Act.values()).subList(0, 11);
+    private static final List<Trouble.Act> ACTS = List.of(Trouble.Act.values()).subList(0, 11);
     private static final List<Reaction> REACTIONS = List.of(Reaction.values()).subList(0, 8);
 
     private final Dice dice;

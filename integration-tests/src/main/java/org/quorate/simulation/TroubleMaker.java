@@ -15,7 +15,7 @@ import org.quorate.simulation.Trouble.Moment;
 import org.quorate.simulation.Trouble.Reaction;
 
 /** Starts and ends troubles. All end by the end of the fault phase. */
-final class TroubleMaker {
+public final class TroubleMaker {
 
     private static final class Waiting {
 
@@ -39,7 +39,7 @@ final class TroubleMaker {
         this.end = end;
     }
 
-    void begin(Trouble trouble) {
+    public void begin(Trouble trouble) {
         world.trace().add("!!", trouble::toString);
         world.disturbedUntil(world.agenda().now());
         switch (trouble) {
@@ -110,7 +110,7 @@ final class TroubleMaker {
     private void stall(Disk disk, long length) {
         world.happened(FaultEffect.DISK_STALLED);
         disk.stalledUntil = Math.max(disk.stalledUntil, world.agenda().now() + within(length));
-        world.disturbedUntil(disk.stalledUntil + HealsInTime.BACKING_OFF);
+        world.disturbedUntil(disk.stalledUntil + World.BACKING_OFF);
     }
 
     private void lateResults(SimulatedDaemon living, long length) {
@@ -152,7 +152,7 @@ final class TroubleMaker {
     }
 
     /** Runs an operator's command. A story may name a machine that this cluster does not have. */
-    private void operate(Operator.Act act, NodeName node) {
+    private void operate(Trouble.Act act, NodeName node) {
         if (world.machines().stream().anyMatch(machine -> machine.name().equals(node))) {
             world.operator().act(act, node);
         }
@@ -271,7 +271,7 @@ final class TroubleMaker {
 
     private void cut(List<Kind> kinds, List<Way> ways, long length) {
         if (!kinds.contains(Kind.DATAGRAM)) {
-            world.disturbedUntil(world.agenda().now() + within(length) + HealsInTime.BACKING_OFF);
+            world.disturbedUntil(world.agenda().now() + within(length) + World.BACKING_OFF);
         }
         kinds.forEach(kind -> ways.forEach(way -> world.network().cut(kind, way)));
         later(length, () -> kinds.forEach(kind -> ways.forEach(way -> world.network().mend(kind, way))));

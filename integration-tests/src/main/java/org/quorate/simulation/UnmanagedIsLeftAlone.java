@@ -9,7 +9,7 @@ import org.quorate.state.work.Work;
 /**
  * Nothing that is unmanaged or in maintenance is paused, stopped, killed or started, nor is its node reset.
  */
-final class UnmanagedIsLeftAlone implements Invariant {
+public final class UnmanagedIsLeftAlone implements Invariant {
 
     private static final Set<Work.Task> CHANGES = EnumSet.of(Work.Task.START, Work.Task.STOP,
             Work.Task.PROMOTE,

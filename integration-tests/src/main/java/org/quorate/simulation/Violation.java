@@ -1,18 +1,18 @@
 package org.quorate.simulation;
 
 /** Reports a violated invariant, with its name and the evidence. */
-final class Violation extends RuntimeException {
+public final class Violation extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final String invariant;
 
-    Violation(String invariant, String what) {
+    public Violation(String invariant, String what) {
         super(invariant + ": " + what, null, false, false);
         this.invariant = invariant;
     }
 
-    String invariant() {
+    public String invariant() {
         return invariant;
     }
 }

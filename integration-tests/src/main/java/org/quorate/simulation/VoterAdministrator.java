@@ -21,7 +21,7 @@ import org.quorate.state.VoterChange;
  * An administrator who adds, removes and replaces voters as documented. It retries the command until it is
  * accepted, sets the machine up under its awaited number, and starts its daemon.
  */
-final class VoterAdministrator {
+public final class VoterAdministrator {
 
     private static final long LOOK_EVERY = 400_000_000L;
     private static final long LIMIT = 3_000_000_000L;
@@ -55,7 +55,7 @@ final class VoterAdministrator {
         this.world = world;
     }
 
-    boolean isIdle() {
+    public boolean isIdle() {
         return tasks.isEmpty();
     }
 

@@ -18,7 +18,12 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.work.ActionId;
 
 /** A whole simulated cluster and its environment. */
-final class World {
+public final class World {
+
+    /** Elections that fail although heartbeats pass are repeated less and less often, up to this. */
+    public static final long BACKING_OFF = 4_800_000_000L;
+    /** No transition of a log has a number as high as those of a node that serves by itself. */
+    public static final long FIRST_PRIVATE_TRANSITION = 1L << 32;
 
     private final Agenda agenda = new Agenda();
     private final Trace trace;
@@ -45,7 +50,7 @@ final class World {
     private final long seed;
     private long disturbedUntil;
 
-    World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
+    public World(Scenario scenario, Seams seams, List<Invariant> invariants, Trace.Reader reader) {
         seed = scenario.seed();
         this.seams = seams;
         this.invariants = invariants;
@@ -65,8 +70,8 @@ final class World {
         addSpares(scenario);
         machineList = List.copyOf(machines.values());
         log = new CommittedLog(this, invariants);
-        plannedWork = new PlannedWork(this, ScenarioRunner.calmFrom(scenario));
-        troubleMaker = new TroubleMaker(this, ScenarioRunner.calmFrom(scenario));
+        plannedWork = new PlannedWork(this, scenario.calmFrom());
+        troubleMaker = new TroubleMaker(this, scenario.calmFrom());
     }
 
     /** Adds machines that may become voters later. A separate random stream keeps all else unchanged. */
@@ -85,23 +90,23 @@ final class World {
         return Collections.unmodifiableSortedMap(peers);
     }
 
-    VoterAdministrator voterAdmin() {
+    public VoterAdministrator voterAdmin() {
         return voterAdmin;
     }
 
-    FencingSetup power() {
+    public FencingSetup power() {
         return power;
     }
 
-    SimulatedCib cib() {
+    public SimulatedCib cib() {
         return cib;
     }
 
-    Excuses excuses() {
+    public Excuses excuses() {
         return excuses;
     }
 
-    LongestGrace longestGrace() {
+    public LongestGrace longestGrace() {
         return longestGrace;
     }
 
@@ -110,11 +115,11 @@ final class World {
     }
 
     /** Notes that a fault is at work until then. */
-    void disturbedUntil(long end) {
+    public void disturbedUntil(long end) {
         disturbedUntil = Math.max(disturbedUntil, end);
     }
 
-    long disturbedUntil() {
+    public long disturbedUntil() {
         return disturbedUntil;
     }
 
@@ -132,7 +137,7 @@ final class World {
         invariants.forEach(invariant -> invariant.thaws(machine, resource));
     }
 
-    GraceSetup graces() {
+    public GraceSetup graces() {
         return graces;
     }
 
@@ -145,7 +150,7 @@ final class World {
         happenings.note(what);
     }
 
-    FaultEffectCounts happenings() {
+    public FaultEffectCounts happenings() {
         return happenings;
     }
 
@@ -158,15 +163,15 @@ final class World {
         invariants.forEach(invariant -> invariant.off(machine));
     }
 
-    CommittedLog log() {
+    public CommittedLog log() {
         return log;
     }
 
-    Agenda agenda() {
+    public Agenda agenda() {
         return agenda;
     }
 
-    Trace trace() {
+    public Trace trace() {
         return trace;
     }
 
@@ -175,35 +180,35 @@ final class World {
         return seed;
     }
 
-    Dice dice() {
+    public Dice dice() {
         return dice;
     }
 
-    Seams seams() {
+    public Seams seams() {
         return seams;
     }
 
-    Network network() {
+    public Network network() {
         return network;
     }
 
-    Operator operator() {
+    public Operator operator() {
         return operator;
     }
 
-    TroubleMaker troubleMaker() {
+    public TroubleMaker troubleMaker() {
         return troubleMaker;
     }
 
-    SortedSet<NodeName> voters() {
+    public SortedSet<NodeName> voters() {
         return voters;
     }
 
-    List<Machine> machines() {
+    public List<Machine> machines() {
         return machineList;
     }
 
-    Machine machine(NodeName name) {
+    public Machine machine(NodeName name) {
         var machine = machines.get(name);
         if (machine == null) {
             throw new IllegalArgumentException("no machine " + name);
@@ -212,7 +217,7 @@ final class World {
     }
 
     /** The action that makes a machine the resource's owner. */
-    Claim claim(ResourceId resource) {
+    public Claim claim(ResourceId resource) {
         return cib.claim(resource);
     }
 
@@ -222,7 +227,7 @@ final class World {
     }
 
     /** Whether this call makes its machine an owner. */
-    boolean isClaim(AgentCall call) {
+    public boolean isClaim(AgentCall call) {
         return switch (claim(new ResourceId(call.resource()))) {
             case START -> call.action() == AgentAction.START || call.action() == AgentAction.MIGRATE_FROM;
             case PROMOTE -> call.action() == AgentAction.PROMOTE;
@@ -231,7 +236,7 @@ final class World {
     }
 
     /** A counter that grows whenever a service changes state on any machine. */
-    long changes() {
+    public long changes() {
         long sum = 0;
         for (var machine : machineList) {
             sum += machine.services().changes();
@@ -239,13 +244,13 @@ final class World {
         return sum;
     }
 
-    void afterStep() {
+    public void afterStep() {
         for (var invariant : stepInvariants) {
             invariant.afterStep(this);
         }
     }
 
-    boolean isAtRest() {
+    public boolean isAtRest() {
         try {
             atRest();
             return true;
@@ -254,7 +259,7 @@ final class World {
         }
     }
 
-    void atRest() {
+    public void atRest() {
         for (var invariant : invariants) {
             invariant.atRest(this);
         }
@@ -263,7 +268,7 @@ final class World {
     void begins(Machine machine, ActionId action, AgentCall call) {
         invariants.forEach(invariant -> invariant.begins(machine, action, call));
         excuses.begins(machine, call);
-        if (action.transition() >= AgreedBeforeAction.PRIVATE && call.action() == AgentAction.START) {
+        if (action.transition() >= FIRST_PRIVATE_TRANSITION && call.action() == AgentAction.START) {
             excuses.asked();
         }
         if (activates(call)) {

@@ -14,7 +14,7 @@ import org.quorate.status.Lapse;
 class OkIsTrueTest {
 
     private static final Duration LENGTH = Duration.ofSeconds(14);
-    private static final long FROM = ScenarioRunner.BOOT + 500_000_000L;
+    private static final long FROM = Scenario.BOOT + 500_000_000L;
 
     /** The planted bug: the verdict is read from the log's last state alone. */
     private static final class LapsesAreIgnored extends Seams {

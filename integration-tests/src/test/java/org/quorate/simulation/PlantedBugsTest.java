@@ -178,12 +178,12 @@ class PlantedBugsTest {
 
     static Scenario withBadAgents(long seed, Defect defect) {
         var troubles = new ArrayList<Trouble>();
-        long at = ScenarioRunner.BOOT;
+        long at = Scenario.BOOT;
         for (var node : List.of(new NodeName("n1"), new NodeName("n2"))) {
             troubles.add(new Trouble.BadAgents(at, 5_000_000_000L, node, defect));
         }
         for (int i = 1; i <= 5; i++) {
-            troubles.add(new Trouble.Operation(at + i * 900_000_000L, Operator.Act.MOVE,
+            troubles.add(new Trouble.Operation(at + i * 900_000_000L, Trouble.Act.MOVE,
                     new NodeName(i % 2 == 0 ? "n1" : "n2")));
         }
         return Scenario.withoutFencing(seed, shape(seed), Scenario.DRIFT_BOUND).with(SimulatedCib.PROMOTABLE)

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.Operator.Act;
+import org.quorate.simulation.Trouble.Act;
 import org.quorate.simulation.Trouble.Reaction;
 
 /** Each rule of graces, pauses and harm is removed in a story. The named invariant must notice. */
@@ -194,7 +194,7 @@ class PlantedGraceBugsTest {
     }
 
     private static long at(long millis) {
-        return ScenarioRunner.BOOT + millis(millis);
+        return Scenario.BOOT + millis(millis);
     }
 
     private static long millis(long millis) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
-import org.quorate.simulation.Operator.Act;
+import org.quorate.simulation.Trouble.Act;
 import org.quorate.state.Warrant;
 
 /** Each rule of a pair is removed in a story. The named invariant must notice. */
@@ -39,7 +39,7 @@ class PlantedPairBugsTest {
         return Stream.of(
                 new Planted("a shot with an open replica", PlantedInPairs.ShotWithAnOpenReplica::new,
                         TWO_OWNERS,
-                        List.of(badSwitch(SimulatedPowerSwitch.Fault.ANSWERS_LATE),
+                        List.of(badSwitch(Trouble.SwitchFault.ANSWERS_LATE),
                                 new Trouble.PowerLoss(at(100), millis(2500), OWNER))),
                 new Planted("only applied entries are kept", PlantedInPairs.OnlyAppliedEntriesAreKept::new,
                         "NothingCrashes|" + TWO_LOGS,
@@ -72,11 +72,11 @@ class PlantedPairBugsTest {
                                 new Trouble.Leave(at(200), OWNER), cut,
                                 new Trouble.Operation(at(3000), Act.MANAGE, OTHER))),
                 new Planted("off is not confirmed", PlantedInPairs.OffIsNotConfirmed::new, TWO_OWNERS,
-                        List.of(badSwitch(SimulatedPowerSwitch.Fault.SLOW),
+                        List.of(badSwitch(Trouble.SwitchFault.SLOW),
                                 new Trouble.DaemonStopped(at(100), millis(6000), OWNER))),
                 new Planted("owners obey the lease", PlantedInPairs.OwnersObeyTheLease::new,
                         "HealthyIsLeftAlone",
-                        List.of(badSwitch(SimulatedPowerSwitch.Fault.REQUEST_LOST),
+                        List.of(badSwitch(Trouble.SwitchFault.REQUEST_LOST),
                                 new Trouble.PowerLoss(at(100), millis(6000), OTHER))));
     }
 
@@ -148,7 +148,7 @@ class PlantedPairBugsTest {
                 .with(troubles).lasting(Duration.ofSeconds(10));
     }
 
-    private static Trouble badSwitch(SimulatedPowerSwitch.Fault fault) {
+    private static Trouble badSwitch(Trouble.SwitchFault fault) {
         return new Trouble.BadSwitch(at(0), millis(7000), FencingDraw.FIRST_DEVICE, fault);
     }
 
@@ -161,7 +161,7 @@ class PlantedPairBugsTest {
     }
 
     private static long at(long millis) {
-        return ScenarioRunner.BOOT + millis(millis);
+        return Scenario.BOOT + millis(millis);
     }
 
     private static long millis(long millis) {

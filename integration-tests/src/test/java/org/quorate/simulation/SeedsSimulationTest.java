@@ -53,9 +53,9 @@ class SeedsSimulationTest {
     private static Stream<Enum<?>> faults() {
         return Stream.of(
                 FaultEffect.values(),
-                AgentBehaviour.Defect.values(), Operator.Act.values(),
+                AgentBehaviour.Defect.values(), Trouble.Act.values(),
                 Trouble.Moment.values(), Trouble.Reaction.values(), Trouble.Target.values(),
-                SimulatedPowerSwitch.Fault.values()).<Enum<?>>flatMap(Arrays::stream)
+                Trouble.SwitchFault.values()).<Enum<?>>flatMap(Arrays::stream)
                 .filter(fault -> fault != FaultEffect.RESET);
     }
 
@@ -127,7 +127,7 @@ class SeedsSimulationTest {
     void everyKindOfTroubleIsDrawn() {
         var kinds = new HashSet<Class<?>>();
         var defects = EnumSet.noneOf(AgentBehaviour.Defect.class);
-        var acts = EnumSet.noneOf(Operator.Act.class);
+        var acts = EnumSet.noneOf(Trouble.Act.class);
         for (long seed = 1; seed <= 2000; seed++) {
             for (var trouble : Scenario.draw(seed, ClusterShape.THREE).troubles()) {
                 kinds.add(trouble.getClass());
@@ -141,6 +141,6 @@ class SeedsSimulationTest {
 
         assertThat(kinds).containsExactlyInAnyOrder(Trouble.class.getPermittedSubclasses());
         assertThat(defects).containsExactlyInAnyOrder(AgentBehaviour.Defect.values());
-        assertThat(acts).containsExactlyInAnyOrder(Operator.Act.values());
+        assertThat(acts).containsExactlyInAnyOrder(Trouble.Act.values());
     }
 }

@@ -24,7 +24,7 @@ class UnreadDiskTest {
                 .with(GraceSetup.DEFAULT.with(GraceSetup.defaultGrace(300))
                         .with(GraceSetup.property("priority-fencing-delay", "1s")))
                 .with(List.<Trouble>of(
-                        new Trouble.DaemonStopped(ScenarioRunner.BOOT, 6 * SECOND, new NodeName("n1"))))
+                        new Trouble.DaemonStopped(Scenario.BOOT, 6 * SECOND, new NodeName("n1"))))
                 .lasting(Duration.ofSeconds(8));
 
         var result = ScenarioRunner.run(scenario, Trace.Reader.SOMEBODY);
