@@ -6,6 +6,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.quorate.simulation.ScenarioRunner.Result;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.Trouble;
 
 /** Shrinks a failing scenario by removing each trouble and setting that the failure does not need. */
 final class Minimizer {

@@ -2,6 +2,38 @@ package org.quorate.simulation;
 
 import java.util.List;
 import java.util.Optional;
+import org.quorate.simulation.environment.FaultEffectCounts;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.invariants.AcknowledgedChangesStay;
+import org.quorate.simulation.invariants.ActiveAtMostOnce;
+import org.quorate.simulation.invariants.ActiveUnderLease;
+import org.quorate.simulation.invariants.AgreedBeforeAction;
+import org.quorate.simulation.invariants.DecidedOnNewestState;
+import org.quorate.simulation.invariants.EqualStates;
+import org.quorate.simulation.invariants.EverythingRuns;
+import org.quorate.simulation.invariants.FailuresCountOnce;
+import org.quorate.simulation.invariants.FencedBeforeTakeover;
+import org.quorate.simulation.invariants.GivenBackUnderLease;
+import org.quorate.simulation.invariants.GracesAreKept;
+import org.quorate.simulation.invariants.HealsInTime;
+import org.quorate.simulation.invariants.HealthyIsLeftAlone;
+import org.quorate.simulation.invariants.MajorityHasEntry;
+import org.quorate.simulation.invariants.NothingInFlightForgotten;
+import org.quorate.simulation.invariants.OkIsTrue;
+import org.quorate.simulation.invariants.OrderHolds;
+import org.quorate.simulation.invariants.OwnersAreKnown;
+import org.quorate.simulation.invariants.RestIsIdle;
+import org.quorate.simulation.invariants.ShotsAreEarned;
+import org.quorate.simulation.invariants.StopsAreNotCutShort;
+import org.quorate.simulation.invariants.ThawedOnlyIfUnclaimed;
+import org.quorate.simulation.invariants.TransitionsStaySmall;
+import org.quorate.simulation.invariants.UnmanagedIsLeftAlone;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.world.Invariant;
+import org.quorate.simulation.world.RecoveryPhase;
+import org.quorate.simulation.world.Seams;
+import org.quorate.simulation.world.Violation;
+import org.quorate.simulation.world.World;
 
 /** Runs one scenario to its end, or to the first violation. */
 final class ScenarioRunner {

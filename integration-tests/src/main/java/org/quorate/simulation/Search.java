@@ -6,6 +6,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.quorate.simulation.ScenarioRunner.Result;
+import org.quorate.simulation.environment.FaultEffectCounts;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.world.Seams;
 
 /** Runs seeds on all cores, and prints the trace of each that violates an invariant. */
 public final class Search {

@@ -3,6 +3,8 @@ package org.quorate.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.Scenario;
 
 /**
  * The command line options of the search.

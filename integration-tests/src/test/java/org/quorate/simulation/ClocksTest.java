@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.quorate.simulation.ScriptedTroubles.Story;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScriptedTroubles.Story;
+import org.quorate.simulation.world.Violation;
 
 /** A takeover waits 3 % extra. That covers clocks that drift by 1 %, but not by 5 %. */
 class ClocksTest {

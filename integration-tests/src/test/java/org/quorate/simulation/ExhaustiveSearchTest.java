@@ -18,6 +18,7 @@ import org.quorate.simulation.exhaustive.Instance;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
 import org.quorate.simulation.exhaustive.Instance.Owned;
+import org.quorate.simulation.world.Seams;
 
 /** Searches every order of steps in small clusters. {@code ./verify --exhaustive SIZE} searches more. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.membership.NodeName;
+import org.quorate.simulation.environment.Network;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.SimulatedCib;
+import org.quorate.simulation.scenario.Trouble;
+import org.quorate.simulation.world.Seams;
 import org.quorate.status.Lapse;
 
 /** Faults that outlast the 10 s which a verdict may take. Few drawn seeds have such. */

@@ -17,8 +17,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
-import org.quorate.simulation.AgentBehaviour.Defect;
-import org.quorate.simulation.ScriptedTroubles.Story;
+import org.quorate.simulation.environment.AgentBehaviour.Defect;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.ScriptedTroubles.Story;
+import org.quorate.simulation.scenario.SimulatedCib;
+import org.quorate.simulation.scenario.Trouble;
+import org.quorate.simulation.world.Seams;
 
 /**
  * Tests the simulator: it must detect each removed rule within a given number of seeds. Bugs that need one

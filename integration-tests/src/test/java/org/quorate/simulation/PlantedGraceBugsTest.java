@@ -15,8 +15,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.simulation.Trouble.Act;
-import org.quorate.simulation.Trouble.Reaction;
+import org.quorate.simulation.environment.AgentBehaviour;
+import org.quorate.simulation.environment.FaultEffect;
+import org.quorate.simulation.environment.Network;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.FencingDraw;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.SimulatedCib;
+import org.quorate.simulation.scenario.Trouble;
+import org.quorate.simulation.scenario.Trouble.Act;
+import org.quorate.simulation.scenario.Trouble.Reaction;
+import org.quorate.simulation.world.Seams;
 
 /** Each rule of graces, pauses and harm is removed in a story. The named invariant must notice. */
 class PlantedGraceBugsTest {

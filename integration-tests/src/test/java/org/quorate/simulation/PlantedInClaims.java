@@ -11,6 +11,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
+import org.quorate.simulation.world.Seams;
+import org.quorate.simulation.world.Site;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;

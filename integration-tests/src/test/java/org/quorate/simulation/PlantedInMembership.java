@@ -21,6 +21,8 @@ import org.quorate.membership.lease.HeartbeatState;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.lease.Step;
 import org.quorate.node.NodeEvent;
+import org.quorate.simulation.world.Seams;
+import org.quorate.simulation.world.Site;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;

@@ -7,6 +7,8 @@ import java.util.function.UnaryOperator;
 import org.quorate.agent.AgentAction;
 import org.quorate.model.Role;
 import org.quorate.node.NodeEffect;
+import org.quorate.simulation.world.Seams;
+import org.quorate.simulation.world.Site;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.InFlight;

@@ -7,6 +7,8 @@ import java.util.TreeMap;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.AgentName;
+import org.quorate.simulation.world.Seams;
+import org.quorate.simulation.world.Site;
 import org.quorate.state.Activity;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;

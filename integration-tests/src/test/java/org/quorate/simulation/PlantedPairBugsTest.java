@@ -13,7 +13,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.quorate.inventory.Listed;
 import org.quorate.membership.NodeName;
-import org.quorate.simulation.Trouble.Act;
+import org.quorate.simulation.environment.Network;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.FencingDraw;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.SimulatedCib;
+import org.quorate.simulation.scenario.Trouble;
+import org.quorate.simulation.scenario.Trouble.Act;
+import org.quorate.simulation.world.Seams;
 import org.quorate.state.Warrant;
 
 /** Each rule of a pair is removed in a story. The named invariant must notice. */

@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.SimulatedCib;
 
 /** An end-to-end test with a planted bug: a failing seed is shrunk and printed with its replay command. */
 class SearchTest {

@@ -16,6 +16,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.inventory.Listed;
+import org.quorate.simulation.environment.AgentBehaviour;
+import org.quorate.simulation.environment.FaultEffect;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.Trouble;
 import org.quorate.state.Warrant;
 
 /** The seeds of every build. {@code ./verify --seeds N} runs more. */

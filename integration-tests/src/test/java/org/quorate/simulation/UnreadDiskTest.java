@@ -8,6 +8,14 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.membership.NodeName;
+import org.quorate.simulation.environment.Trace;
+import org.quorate.simulation.scenario.ClusterShape;
+import org.quorate.simulation.scenario.FencingDraw;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.GraceSetup;
+import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.SimulatedCib;
+import org.quorate.simulation.scenario.Trouble;
 
 /** A fence device that always succeeds and turns nothing off, listed before a real one. */
 class UnreadDiskTest {

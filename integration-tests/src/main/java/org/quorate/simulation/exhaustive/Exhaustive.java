@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
 import org.quorate.simulation.exhaustive.Instance.Owned;
+import org.quorate.simulation.world.Seams;
 
 /** Searches the instances of one size, each completely or up to its state limit. */
 public final class Exhaustive {

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.quorate.simulation.Seams;
 import org.quorate.simulation.exhaustive.Instance.Limits;
+import org.quorate.simulation.world.Seams;
 
 /** Searches all states of an instance breadth-first, until it finds one with two owners. */
 public final class Exploration {

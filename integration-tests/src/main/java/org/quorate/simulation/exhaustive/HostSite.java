@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
-import org.quorate.simulation.Site;
+import org.quorate.simulation.world.Site;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.lease.Message;
-import org.quorate.simulation.Seams;
+import org.quorate.simulation.world.Seams;
 
 /** Caches each host's reaction to each event. The same host, event and time always give the same result. */
 final class HostStepCache {

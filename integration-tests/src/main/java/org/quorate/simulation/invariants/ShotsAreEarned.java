@@ -1,0 +1,53 @@
+package org.quorate.simulation.invariants;
+
+import java.util.List;
+import org.quorate.model.Configuration;
+import org.quorate.model.options.OptionCatalog;
+import org.quorate.simulation.world.Invariant;
+import org.quorate.simulation.world.Machine;
+import org.quorate.simulation.world.Promise;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.Owners;
+
+/**
+ * A node of a pair shoots only after the grace without a lease. It never does in standby, in maintenance, or
+ * while either node owns something unmanaged.
+ */
+public final class ShotsAreEarned implements Invariant {
+
+    @Override
+    public void shoots(Machine machine, Machine target) {
+        var configuration = machine.world().log().newest().configuration();
+        long leaseEnd = Math.max(0, machine.longestLease().confirmedUntil() - excess(machine, configuration));
+        long grace = Promise.beforeFencing(configuration);
+        boolean isVoter = machine.world().log().newestVoters().contains(target.name());
+        require(!isVoter || machine.promises().hasPassed(grace, leaseEnd) || hasOwnLease(machine, target),
+                () -> machine + " shoots " + target + ", and had a lease until " + leaseEnd / 1e9);
+        require(!OptionCatalog.isOn(configuration, "maintenance-mode"),
+                () -> machine + " shoots " + target + " in maintenance-mode");
+        require(configuration.node(machine.name())
+                .filter(node -> "on".equals(node.attributes().values().get("standby"))).isEmpty(),
+                () -> machine + " is in standby, and shoots " + target);
+        machine.world().log().newest().resources()
+                .forEach((id, status) -> require(
+                        status.owners().stream().map(PossibleOwner::node)
+                                .noneMatch(List.of(machine.name(), target.name())::contains)
+                                || !Promise.isUnmanaged(configuration, id),
+                        () -> machine + " shoots " + target + " while " + id + " is unmanaged"));
+    }
+
+    /** A lagging node has the lease of an older failure-detection, and shoots by that of its whole log. */
+    private static long excess(Machine machine, Configuration newest) {
+        var living = machine.daemon();
+        return living == null
+                ? 0
+                : Math.max(0, Owners.timings(living.state().configuration()).lease()
+                        .minus(Owners.timings(newest).lease()).toNanos());
+    }
+
+    /** A node that has not applied its peer's return is a majority by itself. */
+    private static boolean hasOwnLease(Machine machine, Machine target) {
+        var living = machine.daemon();
+        return living != null && !living.state().voters().allow(target.name());
+    }
+}

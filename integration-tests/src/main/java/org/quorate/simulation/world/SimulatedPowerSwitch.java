@@ -1,0 +1,105 @@
+package org.quorate.simulation.world;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
+import org.quorate.model.ResourceId;
+import org.quorate.simulation.environment.Dice;
+import org.quorate.simulation.scenario.FencingSetup;
+import org.quorate.simulation.scenario.Trouble.SwitchFault;
+
+/**
+ * The power switch behind the fence devices. A reported success is always true: the machine was powered off
+ * after the request, unless the device is {@link FencingSetup#UNREAD_DISK}. Everything else can go wrong.
+ */
+final class SimulatedPowerSwitch {
+
+    private final World world;
+    private final Dice dice;
+    private final Map<ResourceId, Map<SwitchFault, Integer>> faults = new HashMap<>();
+
+    SimulatedPowerSwitch(World world, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+    }
+
+    void addFault(ResourceId device, SwitchFault fault) {
+        faults.computeIfAbsent(device, _ -> new EnumMap<>(SwitchFault.class)).merge(fault, 1, Integer::sum);
+    }
+
+    void mend(ResourceId device, SwitchFault fault) {
+        faults.getOrDefault(device, new EnumMap<>(SwitchFault.class))
+                .computeIfPresent(fault, (_, count) -> count > 1 ? count - 1 : null);
+    }
+
+    /** Power-cycles a machine and reports the outcome once. */
+    void reboot(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told) {
+        request(device, target, timeout, told, () -> turnOn(target));
+    }
+
+    /** Turns a machine off, and reports the outcome once. */
+    void turnOff(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told) {
+        if (world.seams().devicesAnswerEarly()) {
+            answer(0, timeout.toNanos(), told);
+        }
+        request(device, target, timeout, told, () -> {});
+    }
+
+    void turnOn(Machine target) {
+        world.agenda().in(dice.millis(200, 1200), target::boot);
+    }
+
+    private void request(ResourceId device, Machine target, Duration timeout, Consumer<AgentOutcome> told,
+            Runnable whenOff) {
+        long limit = timeout.toNanos();
+        var shown = faults.getOrDefault(device, Map.of()).keySet().stream().findFirst();
+        world.trace().add(device, () -> "is to fence " + target + shown.map(f -> ", " + f).orElse(""));
+        if (device.equals(FencingSetup.UNREAD_DISK)) {
+            answer(dice.millis(20, 200), limit, told);
+            return;
+        }
+        if (shown.isEmpty()) {
+            long acts = dice.millis(20, 200);
+            act(target, acts, whenOff);
+            answer(acts + dice.millis(5, 100), limit, told);
+            return;
+        }
+        world.happened(shown.get());
+        switch (shown.get()) {
+            case FAILS -> world.agenda().in(dice.millis(20, 500),
+                    () -> told.accept(new AgentOutcome.Exited(ExitCode.ERROR, "cannot", "")));
+            case REQUEST_LOST -> answer(Long.MAX_VALUE, limit, told);
+            case ANSWER_LOST -> {
+                act(target, dice.millis(20, 200), whenOff);
+                answer(Long.MAX_VALUE, limit, told);
+            }
+            case ANSWERS_LATE -> {
+                act(target, dice.millis(20, 200), whenOff);
+                answer(dice.millis(2500, 8500), limit, told);
+            }
+            case SLOW -> {
+                long acts = dice.millis(500, 12_000);
+                act(target, acts, whenOff);
+                answer(acts + dice.millis(5, 100), limit, told);
+            }
+        }
+    }
+
+    private void answer(long after, long limit, Consumer<AgentOutcome> told) {
+        world.agenda().in(Math.min(after, limit), () -> told.accept(after <= limit
+                ? new AgentOutcome.Exited(ExitCode.OK, "", "")
+                : new AgentOutcome.TimedOut(Duration.ofNanos(limit), "")));
+    }
+
+    private void act(Machine target, long after, Runnable whenOff) {
+        world.agenda().in(after, () -> {
+            world.trace().add(target, () -> "is switched off");
+            target.crash();
+            whenOff.run();
+        });
+    }
+}
