@@ -57,6 +57,7 @@ public final class Heartbeats implements AutoCloseable {
     private final LinkBook book;
     private final PeerResolver resolver;
     private final Mailbox mailbox = new Mailbox();
+    private final Arrivals arrivals = new Arrivals();
     private final VitalsRecorder recorder;
     private final Absences absences;
     private final Queue<MembershipEvent> pendingEvents = new ConcurrentLinkedQueue<>();
@@ -248,6 +249,9 @@ public final class Heartbeats implements AutoCloseable {
             listener.accept(event);
         }
         links.receive(this::receive);
+        for (var each : arrivals.drain()) {
+            step(new HeartbeatEvent.Received(each.from(), each.message()), each.link(), clock.nanos());
+        }
         if (clock.nanos() >= wakeAt) {
             step(new HeartbeatEvent.Tick());
         }
@@ -314,7 +318,7 @@ public final class Heartbeats implements AutoCloseable {
             }
             progress.heard(verified.from(), verified.message(), verified.trailer())
                     .ifPresent(this::reportStaleLog);
-            step(new HeartbeatEvent.Received(verified.from(), verified.message()), link, now);
+            arrivals.add(verified.from(), link, verified.message());
         });
     }
 

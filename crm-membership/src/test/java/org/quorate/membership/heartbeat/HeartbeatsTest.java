@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -197,6 +198,32 @@ class HeartbeatsTest {
         leadership.set(follows);
 
         await().atMost(LIMIT).until(() -> events.contains(new MembershipEvent.LeadershipChanged(follows)));
+    }
+
+    /** A cable that is plugged in again delivers all the repetitions that the peer's kernel has kept. */
+    @Test
+    void ofABacklogOfRenewalsOnlyTheNewestIsAnswered() throws IOException, LogStartFailed {
+        stop();
+        peer = new FakeHeartbeatPeer();
+        var turn = new Semaphore(1);
+        running = Optional.of(startAt(peer.target, Timings.from(Timings.LONGEST), () -> {
+            turn.acquireUninterruptibly();
+            turn.release();
+            return new Leadership.NoLeader();
+        }));
+        peer.introduce();
+        turn.acquireUninterruptibly();
+        running.orElseThrow().wakeUp();
+        await().atMost(LIMIT).until(turn::hasQueuedThreads);
+        long before = peer.answers();
+
+        for (int i = 0; i < 30; i++) {
+            peer.send(peer.renew());
+        }
+        turn.release();
+
+        await().atMost(LIMIT).until(() -> peer.answers() > before && peer.answersTo(peer.sequence()) > 0);
+        assertThat(peer.answers()).isEqualTo(before + 1);
     }
 
     private void inForce(Timings timings) {
