@@ -15,6 +15,7 @@
     <!-- Pacemaker saves scheduler inputs compressed with bzip2. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <!-- A log entry changes only a few of thousands of resources, so successive states share the rest. -->
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <!-- Queries systemd units over D-Bus. -->
     <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-core</artifactId></dependency>

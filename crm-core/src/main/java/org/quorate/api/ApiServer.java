@@ -1,6 +1,7 @@
 package org.quorate.api;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     private void serve(SocketChannel channel) {
-        var connection = new ServerConnection(channel, channel, channel);
+        var connection = new ServerConnection(Channels.newInputStream(channel), channel, channel);
 
         var caller = callers.of(channel);
         if (!callers.admits(caller)) {

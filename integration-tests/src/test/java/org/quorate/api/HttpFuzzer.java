@@ -18,7 +18,7 @@ public final class HttpFuzzer {
 
     public static void fuzzerTestOneInput(byte[] input) {
         var sent = new ByteArrayOutputStream();
-        try (var connection = new ServerConnection(Channels.newChannel(new ByteArrayInputStream(input)),
+        try (var connection = new ServerConnection(new ByteArrayInputStream(input),
                 Channels.newChannel(sent), sent)) {
             connection.serve(new Welcome());
         }

@@ -4,16 +4,14 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.quorate.api.http.RequestReader.Head;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,19 +26,15 @@ public final class ServerConnection implements AutoCloseable {
     /** The size limit of a request body, in bytes. */
     public static final int LONGEST_BODY = 4 << 20;
 
-    /** The size limit of the request line and headers, in bytes. */
-    static final int LONGEST_HEAD = 16 << 10;
-
-    /** How much of an oversized body is read and discarded, so that its sender gets to read the reply. */
-    private static final long DISCARD_LIMIT = 64L << 20;
+    /** This much of a body is sent in one write with its head. */
+    private static final int FIRST_PART = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(ISO_8859_1);
 
-    private final ReadableByteChannel in;
+    private final RequestReader in;
     private final WritableByteChannel out;
     private final Closeable socket;
-    private final ByteBuffer buffer = ByteBuffer.allocate(LONGEST_HEAD).limit(0);
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile long waitingSince = System.nanoTime();
     private volatile boolean answering;
@@ -58,21 +52,13 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
-    private record Head(String method, String target, TreeMap<String, String> fields, boolean isLast) {
-
-        String token() {
-            var words = fields.getOrDefault("authorization", "").split(" +", 2);
-            return words.length == 2 && words[0].equalsIgnoreCase("Bearer") ? words[1] : "";
-        }
-    }
-
     /**
      * Takes over an accepted connection.
      *
      * @param socket closing it ends a read or write at once
      */
-    public ServerConnection(ReadableByteChannel in, WritableByteChannel out, Closeable socket) {
-        this.in = in;
+    public ServerConnection(InputStream in, WritableByteChannel out, Closeable socket) {
+        this.in = new RequestReader(in, () -> waitingSince = System.nanoTime());
         this.out = out;
         this.socket = socket;
     }
@@ -93,17 +79,13 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     private boolean serveOne(Handler handler) throws IOException {
-        Optional<Head> head;
+        Head head;
         var body = new byte[0];
         try {
-            head = readHead();
-            if (head.isEmpty()) {
-                return false;
-            }
-            if (handler.takesBodyWith(head.get().token())) {
-                body = readBody(head.get());
-            } else if (head.get().fields().containsKey("transfer-encoding")
-                    || length(head.get().fields().getOrDefault("content-length", "0")) > 0) {
+            head = in.head();
+            if (handler.takesBodyWith(head.token())) {
+                body = readBody(head);
+            } else if (head.length() != 0) {
                 last = true;
             }
         } catch (CallRefusal refusal) {
@@ -111,131 +93,40 @@ public final class ServerConnection implements AutoCloseable {
             return false;
         }
         answering = true;
-        var response = answered(handler, head.get(), body);
+        var response = answered(handler, head, body);
         answering = false;
         waitingSince = System.nanoTime();
-        response = last || head.get().isLast() ? response.last() : response;
-        write(response, head.get().method());
+        response = last || head.isLast() ? response.last() : response;
+        write(response, head.line().getMethod());
         return !response.isLast();
     }
 
     private static Response answered(Handler handler, Head head, byte[] body) {
         try {
-            return handler.answer(HttpRequest.of(head.method(), head.target(), body, head.token()));
+            return handler.answer(
+                    HttpRequest.of(head.line().getMethod(), head.line().getUri(), body, head.token()));
         } catch (IllegalArgumentException e) {
             return Response
-                    .of(Reply.problem(Reply.MALFORMED, head.target(), "is not a path: " + e.getMessage()));
+                    .of(Reply.problem(Reply.MALFORMED, head.line().getUri(),
+                            "is not a path: " + e.getMessage()));
         }
-    }
-
-    // ----- reading
-
-    /** Reads the request line and headers; empty if the client closed the connection cleanly. */
-    private Optional<Head> readHead() throws IOException {
-        var line = readLine();
-        if (line.isEmpty()) {
-            return Optional.empty();
-        }
-        // Some load balancers name no version.
-        var words = (line.get().matches("[A-Z]+ /\\S*") ? line.get() + " HTTP/1.0" : line.get()).split(" ",
-                -1);
-        if (words.length != 3 || !words[2].startsWith("HTTP/1.")) {
-            throw new CallRefusal(Reply.MALFORMED, "", "this is not an HTTP/1.1 request");
-        }
-        var fields = new TreeMap<String, String>();
-        int length = line.get().length();
-        for (var field = readLine(); !field.equals(Optional.of("")); field = readLine()) {
-            if (field.isEmpty()) {
-                return Optional.empty();
-            }
-            length += field.get().length();
-            int colon = field.get().indexOf(':');
-            if (colon < 1 || length > LONGEST_HEAD) {
-                throw new CallRefusal(Reply.MALFORMED, "",
-                        "the head of the request is malformed or longer than "
-                                + LONGEST_HEAD + " bytes");
-            }
-            fields.put(field.get().substring(0, colon).toLowerCase(Locale.ROOT),
-                    field.get().substring(colon + 1).strip());
-        }
-        var wish = fields.getOrDefault("connection", words[2].equals("HTTP/1.0") ? "close" : "keep-alive");
-        return Optional.of(new Head(words[0], words[1], fields,
-                wish.equalsIgnoreCase("close")));
-    }
-
-    /** Reads a line without its terminator; empty when the peer closed the connection. */
-    private Optional<String> readLine() throws IOException {
-        var line = new StringBuilder();
-        while (line.length() <= LONGEST_HEAD) {
-            if (!buffer.hasRemaining() && !fill()) {
-                return Optional.empty();
-            }
-            char next = (char) (buffer.get() & 0xff);
-            if (next == '\n') {
-                int end = line.length() > 0 && line.charAt(line.length() - 1) == '\r'
-                        ? line.length() - 1
-                        : line.length();
-                return Optional.of(line.substring(0, end));
-            }
-            line.append(next);
-        }
-        throw new CallRefusal(Reply.MALFORMED, "",
-                "a line of the request's head is longer than " + LONGEST_HEAD);
-    }
-
-    private boolean fill() throws IOException {
-        buffer.clear();
-        int count = in.read(buffer);
-        buffer.flip();
-        waitingSince = System.nanoTime();
-        return count > 0;
     }
 
     private byte[] readBody(Head head) throws IOException {
-        if (head.fields().containsKey("transfer-encoding")) {
+        if (head.length() < 0) {
             throw new CallRefusal(Reply.MALFORMED, "", "send the body with Content-Length, not in chunks");
         }
-        long length = length(head.fields().getOrDefault("content-length", "0"));
-        boolean waits = head.fields().getOrDefault("expect", "").equalsIgnoreCase("100-continue");
-        if (length > LONGEST_BODY) {
-            if (!waits) {
-                waste(Math.min(length, DISCARD_LIMIT));
+        if (head.length() > LONGEST_BODY) {
+            if (!head.awaitsContinue()) {
+                in.discard(head.length());
             }
             throw new CallRefusal(Reply.TOO_LARGE, "",
-                    "the body has " + length + " bytes, the limit is " + LONGEST_BODY);
+                    "the body has " + head.length() + " bytes, the limit is " + LONGEST_BODY);
         }
-        if (waits) {
+        if (head.awaitsContinue()) {
             writeFully(ByteBuffer.wrap(CONTINUE));
         }
-        var body = new byte[(int) length];
-        for (int have = 0; have < body.length;) {
-            if (!buffer.hasRemaining() && !fill()) {
-                throw new CallRefusal(Reply.MALFORMED, "",
-                        "the body ends after " + have + " of " + length + " bytes");
-            }
-            int count = Math.min(buffer.remaining(), body.length - have);
-            buffer.get(body, have, count);
-            have += count;
-        }
-        return body;
-    }
-
-    private static long length(String text) {
-        if (!text.matches("\\d{1,15}")) {
-            throw new CallRefusal(Reply.MALFORMED, "", "Content-Length is not a number: " + text);
-        }
-        return Long.parseLong(text);
-    }
-
-    private void waste(long length) throws IOException {
-        for (long left = length; left > 0;) {
-            if (!buffer.hasRemaining() && !fill()) {
-                return;
-            }
-            int count = (int) Math.min(left, buffer.remaining());
-            buffer.position(buffer.position() + count);
-            left -= count;
-        }
+        return in.body((int) head.length());
     }
 
     // ----- writing
@@ -243,7 +134,7 @@ public final class ServerConnection implements AutoCloseable {
     private void write(Response response, String method) throws IOException {
         var head = response.head().getBytes(ISO_8859_1);
         var body = method.equals("HEAD") ? new byte[0] : response.body();
-        int first = Math.min(body.length, LONGEST_HEAD);
+        int first = Math.min(body.length, FIRST_PART);
         writeFully(ByteBuffer.allocate(head.length + first).put(head).put(body, 0, first).flip());
         writeFully(ByteBuffer.wrap(body, first, body.length - first));
     }
@@ -267,10 +158,10 @@ public final class ServerConnection implements AutoCloseable {
         }
     }
 
-    /** Discards the peer's input until it ends, up to {@link #DISCARD_LIMIT}. */
+    /** Discards the peer's input until it ends, up to the reader's limit. */
     public void awaitEnd() {
         try {
-            waste(DISCARD_LIMIT);
+            in.discard(Long.MAX_VALUE);
         } catch (IOException e) {
             LOG.debug("a refused connection of the API ended: {}", e.getMessage());
         }

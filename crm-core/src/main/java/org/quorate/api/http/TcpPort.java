@@ -69,7 +69,7 @@ public final class TcpPort implements AutoCloseable {
         public void serve(Socket over, ServerConnection.Handler handler) throws IOException {
             var in = new PushbackInputStream(over.getInputStream());
             patience = () -> HangUps.onTcp(socket, in);
-            new ServerConnection(Channels.newChannel(in), Channels.newChannel(over.getOutputStream()), socket)
+            new ServerConnection(in, Channels.newChannel(over.getOutputStream()), socket)
                     .serve(handler);
         }
 
