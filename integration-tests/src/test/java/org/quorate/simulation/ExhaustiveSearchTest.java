@@ -136,4 +136,25 @@ class ExhaustiveSearchTest {
     void aPlantedBugLeadsToTwoPromotions(Planted planted) {
         aPlantedBugLeadsToTwoOwners(planted);
     }
+
+    static Stream<Planted> bugsOfPairs() {
+        return Stream.of(
+                new Planted("a shot with an open replica", PlantedInPairs.ShotWithAnOpenReplica::new,
+                        Instance.pair(1, 0, 0, 10)),
+                new Planted("only applied entries are kept", PlantedInPairs.OnlyAppliedEntriesAreKept::new,
+                        Instance.pair(2, 0, 0, 3)),
+                new Planted("any node may shoot", PlantedInPairs.AnyNodeMayShoot::new,
+                        Instance.pair(2, 0, 0, 2)),
+                new Planted("unapplied entries are ignored", PlantedInPairs.UnappliedEntriesAreIgnored::new,
+                        Instance.pair(2, 0, 0, 5)),
+                new Planted("off is not confirmed", PlantedInPairs.OffIsNotConfirmed::new,
+                        Instance.pair(1, 0, 0, 3)));
+    }
+
+    @Listed("planted bug")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("bugsOfPairs")
+    void aPlantedBugGivesAPairTwoOwnersOrLosesAnEntry(Planted planted) {
+        aPlantedBugLeadsToTwoOwners(planted);
+    }
 }

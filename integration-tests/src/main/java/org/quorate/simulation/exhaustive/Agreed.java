@@ -1,5 +1,7 @@
 package org.quorate.simulation.exhaustive;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Standings;
@@ -25,6 +27,28 @@ record Agreed(int number, @Nullable Agreed before, long index, long commandIndex
     record Token(NodeName node, int life) implements Content {}
 
     record Nothing() implements Content {}
+
+    /** The entry of this log with that index, or the last one. */
+    Agreed upTo(long last) {
+        return index <= last || before == null ? this : before.upTo(last);
+    }
+
+    /** The last entry that both logs have. */
+    Agreed sharedWith(Agreed other) {
+        long shorter = Math.max(index, other.index) - 1;
+        return equals(other) ? this : upTo(shorter).sharedWith(other.upTo(shorter));
+    }
+
+    /** The commands after an earlier entry of this log, by index. */
+    SortedMap<Long, Command> commandsAfter(Agreed earlier) {
+        var commands = new TreeMap<Long, Command>();
+        for (var entry = this; entry != null && entry.index > earlier.index; entry = entry.before) {
+            if (entry.content instanceof Ordered(var command)) {
+                commands.put(entry.index, command);
+            }
+        }
+        return commands;
+    }
 
     @Override
     public boolean equals(@Nullable Object other) {

@@ -29,7 +29,7 @@ public final class Exhaustive {
 
     private Exhaustive() {}
 
-    /** Exits with 0 if no state has two owners, 1 if one has, and 2 on a usage error. */
+    /** Exits with 0 if no state has two owners or has lost an entry, 1 if one has, and 2 on a usage error. */
     public static void main(String... arguments) {
         var size = arguments.length == 0 ? "1" : arguments[0];
         if (arguments.length > 1 || !size.matches("[1-" + LARGEST + "]")) {
@@ -54,6 +54,9 @@ public final class Exhaustive {
         tasks.addAll(tasks.stream().map(task -> new Task(task.instance().withGrace(Duration.ZERO),
                 size == 1 ? most : task.most())).toList());
         tasks.addAll(patient(most));
+        Stream.of(Instance.pair(1, 0, 0, 9 + size), Instance.pair(2, 0, 0, 4 + size),
+                Instance.pair(3, 0, 0, 2 + size), Instance.pair(1, 1, 1, 3 + size))
+                .forEach(pair -> tasks.add(new Task(pair, most)));
         return List.copyOf(tasks);
     }
 

@@ -6,10 +6,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.world.Seams;
 
-/** Searches all states of an instance breadth-first, until it finds one with two owners. */
+/** Searches all states of an instance breadth-first, until it finds two owners or a lost entry. */
 public final class Exploration {
 
     private static final Limits NONE = new Limits(0, 0, 0, 0, 0, 1000);
@@ -18,7 +19,7 @@ public final class Exploration {
 
     private final Instance instance;
     private final HostStepCache hosts;
-    private final NextSteps moves;
+    private final Function<SearchState, List<NextSteps.Next>> moves;
     private final SearchState beginning;
     private final Visited visited = new Visited();
     private long steps;
@@ -32,7 +33,7 @@ public final class Exploration {
         var calm = new NextSteps(instance.with(NONE), seams, hosts, journal, empty);
         var begun = new InitialState(instance, hosts, journal, calm, empty);
         var atRest = begun.whole();
-        beginning = switch (instance.opening()) {
+        var opened = switch (instance.opening()) {
             case AT_REST -> atRest;
             case GIVEN_AWAY -> begun.givenAway(atRest);
             case MOVING -> begun.moving(atRest);
@@ -40,13 +41,21 @@ public final class Exploration {
             case CLOSED -> begun.closed(atRest);
             case PAUSED_AND_BACK -> begun.pausedAndBack(atRest);
         };
-        moves = new NextSteps(instance, seams, hosts, journal, atRest.newest());
+        var common = new NextSteps(instance, seams, hosts, journal, atRest.newest());
+        if (instance.isPair()) {
+            var pair = new PairSteps(instance, seams, hosts, journal, common);
+            beginning = pair.beginning(opened);
+            moves = pair::of;
+        } else {
+            beginning = opened;
+            moves = common::of;
+        }
     }
 
     /**
      * The result of a search.
      *
-     * @param story the steps that lead to two owners; empty if none were found
+     * @param story the steps that lead to a breach, and then what it is; empty if none was found
      * @param states the distinct states visited
      * @param steps the steps taken between states
      * @param complete whether all states within the limits were visited
@@ -67,7 +76,7 @@ public final class Exploration {
             return String.format("%s, %s: %,d states, %,d steps, %,d states a second, %s%s", instance.name(),
                     instance.limits(), states, steps, states * 1_000_000_000L / Math.max(1, nanos),
                     complete == Completeness.ALL ? "all of it" : "a part",
-                    isViolated() ? "; two owners after " + story.size() + " steps" : "");
+                    isViolated() ? "; " + story.getLast() + " after " + (story.size() - 1) + " steps" : "");
         }
     }
 
@@ -102,13 +111,16 @@ public final class Exploration {
 
     private Optional<List<String>> expand(Open from, ArrayDeque<Open> open) {
         int ordinal = 0;
-        for (var next : moves.of(from.whole())) {
+        for (var next : moves.apply(from.whole())) {
             steps++;
+            var breach = next.whole().breachSince(from.whole());
+            if (breach.isPresent()) {
+                var lines = story(from.number());
+                lines.addAll(List.of(next.what().get(), breach.get()));
+                return Optional.of(lines);
+            }
             int number = visited.add(next.whole(), from.number(), ordinal++);
             if (number >= 0) {
-                if (next.whole().active() > 1) {
-                    return Optional.of(story(number));
-                }
                 open.add(new Open(number, next.whole()));
             }
         }
@@ -123,7 +135,7 @@ public final class Exploration {
         var lines = new ArrayList<String>();
         var whole = beginning;
         for (int ordinal : ordinals) {
-            var next = moves.of(whole).get(ordinal);
+            var next = moves.apply(whole).get(ordinal);
             lines.add(next.what().get());
             whole = next.whole();
         }

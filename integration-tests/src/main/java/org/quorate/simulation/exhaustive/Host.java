@@ -85,7 +85,7 @@ final class Host {
      */
     List<Object> equivalenceKey() {
         if (!isUp()) {
-            return List.of(name, life, machine, post.late());
+            return List.of(name, life, machine, applied.number(), post.late());
         }
         var heartbeats = daemon.heartbeats();
         var local = daemon.local();

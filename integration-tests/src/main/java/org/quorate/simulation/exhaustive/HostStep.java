@@ -79,7 +79,9 @@ final class HostStep extends HostSite {
         if (local.actions().questions().isEmpty()) {
             asks.clear();
         }
-        return new Host(new Host.Identity(name, health, life), machine, applied,
+        // Outside a pair every daemon restarts from the same entry, so what it had applied does not matter.
+        var kept = health == Health.UP || instance.isPair() ? applied : applied.upTo(0);
+        return new Host(new Host.Identity(name, health, life), machine, kept,
                 new DaemonState(heartbeats, heartbeatsWake, local, nodeWake),
                 new Post(renew, new TreeMap<>(asks), new TreeMap<>(late), List.copyOf(offers)));
     }
@@ -105,6 +107,11 @@ final class HostStep extends HostSite {
                 offer(new NodeEvent.Answered(offers.remove(offer), outcome));
             case LocalEvent.Restart(var from) -> restart(from);
             case LocalEvent.RestartAsked() -> offer(new NodeEvent.RestartAsked());
+            case LocalEvent.LeaveAsked() -> offer(new NodeEvent.LeaveAsked());
+            case LocalEvent.PowerLost() -> {
+                health = Health.DOWN;
+                machine = MachineState.BARE;
+            }
             case LocalEvent.AgentEnds(var agent, var ending) -> ends(agent, ending);
             case LocalEvent.TimePassed() -> timePassed();
         }
@@ -210,10 +217,23 @@ final class HostStep extends HostSite {
 
     @Override
     public void post(HeartbeatEvent event) {
+        if (instance.isPair()) {
+            grant(event);
+            return;
+        }
         var step = seams.step(this, core, heartbeats, event, now);
         heartbeats = step.state();
         heartbeatsWake = step.wakeAt();
         step.effects().forEach(this::perform);
+    }
+
+    /** A pair must be safe although no lease ever ends, and every takeover is cleared at once. */
+    private void grant(HeartbeatEvent event) {
+        if (event instanceof HeartbeatEvent.IncarnationTaken(var mine)) {
+            offer(new NodeEvent.LeaseHeld(mine, now + Timings.DEFAULT.lease().toNanos()));
+        } else if (event instanceof HeartbeatEvent.Asked(var question)) {
+            onMembershipEvent(new MembershipEvent.TakeoverCleared(question.id()));
+        }
     }
 
     private void perform(HeartbeatEffect effect) {
@@ -344,6 +364,9 @@ final class HostStep extends HostSite {
     private ExitCode runInstantly(AgentCall call) {
         if (isTooLate(call)) {
             return ExitCode.ERROR;
+        }
+        if (call.resource().equals(NextSteps.DEVICE.value())) {
+            return call.action() == AgentAction.MONITOR ? ExitCode.NOT_RUNNING : ExitCode.OK;
         }
         machine = machine.called();
         if (call.action() == AgentAction.MONITOR) {

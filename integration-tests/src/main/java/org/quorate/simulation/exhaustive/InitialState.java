@@ -55,9 +55,12 @@ final class InitialState {
                                 Post.EMPTY))));
         var whole = settled(new SearchState(0, empty, down.stream()
                 .map(p -> hosts.react(p, 0, new LocalEvent.Restart(empty)).after()).toList(),
-                Spent.NOTHING));
+                Spent.NOTHING, Replica.All.NONE));
         if (instance.grace().isPresent()) {
             whole = agreed(whole, new Command.TurnOnGraces(NextSteps.AT));
+        }
+        if (instance.isPair()) {
+            whole = agreed(whole, new Command.FormPair(instance.voters(), NextSteps.AT));
         }
         var configured = journal.append(whole.newest(), configuration()).entry().orElseThrow();
         whole = settled(whole.with(configured));
@@ -201,6 +204,11 @@ final class InitialState {
                 instance.owned() == Owned.STARTED ? operations.subList(0, 3) : operations)));
         if (instance.owned() != Owned.STARTED) {
             edits.addAll(promotable(db));
+        }
+        if (instance.isPair()) {
+            edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(NextSteps.DEVICE,
+                    AgentName.parse("stonith:fence_switch").orElseThrow(),
+                    List.of(NvSet.of(Map.of("pcmk_host_list", "n1 n2"))), List.of(), List.of())));
         }
         instance.grace().ifPresent(
                 grace -> edits.add(new ConfigurationEdit.SetMeta(db, "grace", grace.toMillis() + "ms")));

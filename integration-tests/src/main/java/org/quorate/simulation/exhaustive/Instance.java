@@ -2,6 +2,7 @@ package org.quorate.simulation.exhaustive;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.Voter;
 
 /**
  * A small cluster to be searched.
@@ -75,7 +77,8 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
      * @param late answers that are delayed across a time step
      * @param moves move commands of an operator
      * @param entries log entries
-     * @param failures agents that promote but report failure, or fail to demote
+     * @param failures agents that promote but report failure, or fail to demote. In a pair: shots, forced
+     *     quorums, losses of power, killed daemons, shutdowns, and entries that only one node stores
      * @param planned announced daemon restarts, during which resources keep running
      */
     public record Limits(int times, int losses, int restarts, int late, int moves, int entries,
@@ -127,6 +130,12 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     public static Instance paused(Opening opening, Limits limits) {
         return new Instance("2 nodes and an arbiter" + opening.words, TWO_AND_ARBITER, STEADY, HALF,
                 Owned.STARTED, opening, limits).withGrace(Duration.ZERO);
+    }
+
+    /** Two nodes with a fence device. No time passes, because nothing but liveness may depend on it. */
+    public static Instance pair(int failures, int losses, int moves, int entries) {
+        return new Instance("a pair", machines("n1", "n2"), STEADY, HALF, Owned.STARTED, Opening.AT_REST,
+                new Limits(0, losses, 0, 0, moves, entries, failures, 0), Optional.of(Duration.ZERO));
     }
 
     public static Instance threeVoters(Limits limits) {
@@ -188,6 +197,15 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
 
     public Instance with(Limits other) {
         return new Instance(name, machines, ppm, quantum, owned, opening, other, grace);
+    }
+
+    boolean isPair() {
+        return machines.size() == 2;
+    }
+
+    List<Voter> voters() {
+        return machines.keySet().stream()
+                .map(node -> new Voter(node, kind(node), 1, node + ":1", List.of(node + ":2"))).toList();
     }
 
     Kind kind(NodeName node) {

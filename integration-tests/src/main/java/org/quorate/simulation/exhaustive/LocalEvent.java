@@ -30,6 +30,11 @@ sealed interface LocalEvent {
     /** An administrator requests a daemon restart that leaves resources running. */
     record RestartAsked() implements LocalEvent {}
 
+    /** An administrator shuts the node down. */
+    record LeaveAsked() implements LocalEvent {}
+
+    record PowerLost() implements LocalEvent {}
+
     /** One of the host's running agents ends. */
     record AgentEnds(MachineState.Agent agent, Ending ending) implements LocalEvent {}
 

@@ -27,6 +27,7 @@ final class NextSteps {
 
     static final Instant AT = Instant.parse("2026-01-01T12:00:00Z");
     static final ResourceId DB = new ResourceId("db");
+    static final ResourceId DEVICE = new ResourceId("switch");
 
     /** A step's description and the resulting state. */
     record Next(Supplier<String> what, SearchState whole) {}
@@ -153,14 +154,17 @@ final class NextSteps {
             return;
         }
         var token = new Agreed.Token(host.name, host.life);
-        if (!host.daemon.heartbeats().counts() && !holds(whole.newest(), token)) {
+        boolean counts = instance.isPair()
+                ? host.applied.state().voters().allow(host.name)
+                : host.daemon.heartbeats().counts();
+        if (!counts && !instance.isPair() && !holds(whole.newest(), token)) {
             var entry = journal.append(whole.newest(), token);
             found.add(new Next(() -> entry + ": " + host.name + " lives, life " + host.life,
                     whole.with(entry)));
         }
         for (int i = 0; i < host.post.offers().size(); i++) {
             var command = host.post.offers().get(i).command();
-            if (command instanceof Command.NodeJoined && !host.daemon.heartbeats().counts()) {
+            if (command instanceof Command.NodeJoined && !counts) {
                 continue;
             }
             var appended = journal.append(whole.newest(), command);
@@ -180,7 +184,7 @@ final class NextSteps {
         return false;
     }
 
-    private boolean isFull(SearchState whole) {
+    boolean isFull(SearchState whole) {
         return whole.newest().index() - base.index() >= limits.entries();
     }
 
@@ -213,7 +217,7 @@ final class NextSteps {
                 whole.with(after).with(host.isUp() ? spent.oneMore(Spent.Kind.RESTART) : spent)));
     }
 
-    private void decisions(SearchState whole, List<Next> found) {
+    void decisions(SearchState whole, List<Next> found) {
         if (isFull(whole)) {
             return;
         }
@@ -255,7 +259,7 @@ final class NextSteps {
         return new Command.MoveResource("move" + number, DB, to, AT.plusSeconds(60), AT);
     }
 
-    private void agreed(SearchState whole, Command command, Spent spent, List<Next> found) {
+    void agreed(SearchState whole, Command command, Spent spent, List<Next> found) {
         journal.append(whole.newest(), command).entry().ifPresent(entry -> found.add(
                 new Next(() -> entry + ": " + CommandText.of(command), whole.with(entry).with(spent))));
     }

@@ -2,6 +2,7 @@ package org.quorate.simulation.exhaustive;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.membership.NodeName;
 
 /**
@@ -11,7 +12,7 @@ import org.quorate.membership.NodeName;
  * @param newest the last entry of the agreed log
  * @param hosts sorted by name
  */
-record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent) {
+record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent, Replica.All replicas) {
 
     /** How many of the limited events have happened. */
     record Spent(int losses, int restarts, int late, int moves, int failures, int planned) {
@@ -57,23 +58,35 @@ record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent) {
                 others.set(i, changed);
             }
         }
-        return new SearchState(time, newest, others, spent);
+        return new SearchState(time, newest, others, spent, replicas);
     }
 
     SearchState with(Agreed entry) {
-        return new SearchState(time, entry, hosts, spent);
+        return new SearchState(time, entry, hosts, spent, replicas);
     }
 
     SearchState with(Spent more) {
-        return new SearchState(time, newest, hosts, more);
+        return new SearchState(time, newest, hosts, more, replicas);
+    }
+
+    SearchState with(Replica.All changed) {
+        return new SearchState(time, newest, hosts, spent, changed);
     }
 
     SearchState later(List<Host> then) {
-        return new SearchState(time + 1, newest, then, spent);
+        return new SearchState(time + 1, newest, then, spent, replicas);
     }
 
     /** The number of machines on which the resource has its exclusive role. */
     long active() {
         return hosts.stream().filter(Host::isActive).count();
+    }
+
+    /** What is wrong with this state, which is one step after that one. */
+    Optional<String> breachSince(SearchState before) {
+        if (!newest.upTo(before.newest.index()).equals(before.newest)) {
+            return Optional.of("a committed entry is lost");
+        }
+        return active() > 1 ? Optional.of("two owners") : Optional.empty();
     }
 }

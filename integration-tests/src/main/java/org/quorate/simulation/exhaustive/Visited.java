@@ -36,7 +36,8 @@ final class Visited {
 
     /** Adds a state and returns its number, or -1 if it was already visited. */
     int add(SearchState whole, int parent, int ordinal) {
-        long a = 0;
+        // Only a pair has replicas, and they take the bits of the third host.
+        long a = within(whole.replicas().number(), HOST_BITS);
         for (var host : whole.hosts()) {
             a = a << HOST_BITS | within(host.number, HOST_BITS);
         }
