@@ -60,7 +60,7 @@ class CommitPlanIT {
 
         var plan = commitAsPlanned("slow", "set slow.state /run/slow-3");
 
-        var interruption = plan.replaceFirst("(?s).*interrupted for at least (\\w+).*", "$1");
+        var interruption = plan.replaceFirst("(?s).*interrupted for about (\\w+).*", "$1");
         assertThat(Durations.parse(interruption).orElseThrow()).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
     }
 

@@ -286,7 +286,7 @@ class OperatorIT {
                     () -> assertThat(plan).contains(test.log(first).lines().skip(logged).map(done::matcher)
                             .filter(Matcher::find).map(step -> step.group(1) + " " + step.group(2))
                             .collect(Collectors.joining(", ", "plan: " + resource + ": ",
-                                    "; interrupted for at least "))));
+                                    "; interrupted for about "))));
         }
         assertThat(test.crm(first, "configure", "delete", "base").text())
                 .contains("plan: deleted with it: base-first, away", "plan: base: stop on");

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.Output;
@@ -32,19 +33,25 @@ public final class DrillFigures {
         this.example = example;
     }
 
-    /** Adds a row: the medians of forecast and outage in ms, then each run's. */
+    /** Adds a row: the medians in ms, how many outages were in their range, and then each run's times. */
     public void measure(String mishap, int runs, OneDrill drill) throws IOException {
-        var forecasts = new ArrayList<Long>();
+        var least = new ArrayList<Long>();
+        var most = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
         for (int run = 0; run < runs || (run < RUNS_IF_SHORT && median(outages) < SHORT_MS); run++) {
             var output = drill.run();
             assertThat(output.exit()).as("%s, %s: %s", example, mishap, output.text()).isZero();
             var report = JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));
-            forecasts.add(report.field("forecast").duration().toMillis());
+            least.add(report.field("forecastLeast").duration().toMillis());
+            most.add(report.field("forecastMost").duration().toMillis());
             outages.add(report.field("outage").duration().toMillis());
         }
-        rows.add("%-18s %-8s forecast %5d  measured %5d  %s %s".formatted(example, mishap, median(forecasts),
-                median(outages), forecasts, outages));
+        long inside = IntStream.range(0, outages.size())
+                .filter(run -> least.get(run) <= outages.get(run) && outages.get(run) <= most.get(run))
+                .count();
+        rows.add("%-18s %-8s forecast %5d to %5d  measured %5d  %d of %d inside  %s %s %s".formatted(example,
+                mishap, median(least), median(most), median(outages), inside, outages.size(), least, most,
+                outages));
         Files.write(WatchedCluster.result("drills-" + example + ".txt"), rows);
     }
 

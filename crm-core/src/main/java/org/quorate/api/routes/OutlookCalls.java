@@ -82,6 +82,7 @@ final class OutlookCalls {
         var fields = Json.object().put("service", fate.service().value())
                 .put("nodes", Json.texts(fate.nodes())).putUnlessEmpty("why", fate.why());
         fate.back().ifPresent(back -> fields.put("after", millis(back.after()))
+                .put("sooner", millis(back.sooner())).put("later", millis(back.later()))
                 .putUnlessEmpty("fencingUnknown", Json.of(back.lacksFencing())));
         return fields;
     }

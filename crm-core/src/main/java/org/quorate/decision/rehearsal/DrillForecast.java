@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
@@ -27,16 +28,6 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
 
     /** How long a killed daemon is away: a pause of 2 s, as under systemd, and its start. */
     private static final Duration DAEMON_AWAY = Duration.ofSeconds(4);
-    /** A node serves at least this far into its fencing, because the fence agent must start. */
-    private static final Duration DEVICE_START = Duration.ofMillis(10);
-
-    /** From a deadline until an address has gone. */
-    private static final Duration DAEMON_ACTS = Duration.ofMillis(10);
-    private static final Duration GUARDIAN_ACTS = Duration.ofMillis(25);
-
-    /** From a kill until the processes have gone, and the monitor that this wakes has begun. */
-    static final Duration MONITOR_WAKES = Duration.ofMillis(15);
-
     /** A silence lasts this much longer than the takeover should take. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -46,7 +37,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         var monitor = state.resource(resource).on(node).operations().entrySet().stream()
                 .filter(last -> last.getKey().startsWith("monitor_") && !last.getKey().equals("monitor_0"))
                 .map(last -> last.getValue().took()).findFirst();
-        var noticed = MONITOR_WAKES.plus(monitor.orElse(Duration.ZERO)).plus(Timeline.REACTION);
+        var noticed = monitor.orElse(Duration.ZERO).plus(survival.reaction());
         return MonitorFailure.of(state, resource, node, "drill", survival.now())
                 .map(failure -> of(survival.afterCommand(failure, noticed, node), _ -> Duration.ZERO));
     }
@@ -62,12 +53,12 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
             // A node that is fenced on request gets no grace, and nobody needs to notice.
             var order = new Command.SetAttributes("drill", node, new TreeMap<>(Map.of("terminate", "true")),
                     survival.now());
-            return of(survival.afterCommand(order, Duration.ZERO, node), _ -> DEVICE_START);
+            return of(survival.afterCommand(order, Duration.ZERO, node), _ -> Duration.ZERO);
         }
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.
         var lease = timings.lease().minus(timings.heartbeatPeriod().dividedBy(2))
-                .plus(mishap == Mishap.DAEMON ? timings.guarding().plus(GUARDIAN_ACTS) : DAEMON_ACTS);
+                .plus(mishap == Mishap.DAEMON ? timings.guarding() : Duration.ZERO);
         if (mishap == Mishap.DAEMON) {
             fates = fates.stream()
                     .map(fate -> !fate.isDown() && grace(state, fate, node).compareTo(DAEMON_AWAY) >= 0
@@ -94,13 +85,13 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
     }
 
     private static Duration grace(ClusterState state, Fate fate, NodeName node) {
-        return terms(state, fate, node).map(Terms::grace).reduce(Duration.ZERO, Timeline::later);
+        return terms(state, fate, node).map(Terms::grace).reduce(Duration.ZERO, Durations::longer);
     }
 
     private static DrillForecast of(List<Fate> fates, Function<Fate, Duration> servesUntil) {
         var outages = new TreeMap<ResourceId, Duration>();
         fates.forEach(fate -> fate.back().ifPresent(back -> outages.put(fate.service(),
-                Timeline.later(Duration.ZERO, back.after().minus(servesUntil.apply(fate))))));
+                Durations.longer(Duration.ZERO, back.after().minus(servesUntil.apply(fate))))));
         return new DrillForecast(fates, outages,
                 fates.stream().anyMatch(fate -> fate.back().flatMap(Fate.Back::fenced).isPresent()));
     }
@@ -108,6 +99,6 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
     /** How long a node must be silent for all its services to be taken over. */
     public Duration silence() {
         return fates.stream().flatMap(fate -> fate.back().stream()).map(Fate.Back::after)
-                .reduce(Duration.ZERO, Timeline::later).plus(MARGIN);
+                .reduce(Duration.ZERO, Durations::longer).plus(MARGIN);
     }
 }

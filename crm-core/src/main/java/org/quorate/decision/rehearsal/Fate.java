@@ -1,6 +1,7 @@
 package org.quorate.decision.rehearsal;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,8 +10,10 @@ import org.quorate.decision.rehearsal.Timeline.Timed;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.model.text.Durations;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
+import org.quorate.state.ownership.Owners;
 import org.quorate.state.work.Work;
 
 /**
@@ -28,8 +31,11 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
      * @param taken when its first operation ends where it then serves, which is when an address is announced
      * @param fenced when the fencing that comes first begins; empty if there is none
      * @param lacksFencing whether that device has never been timed, so that its time must be added
+     * @param sooner by how much it may come sooner. A service can answer long before its last agent returns
+     * @param later by how much it may come later, if all that runs until then takes twice as long as before
      */
-    public record Back(Duration after, Duration taken, Optional<Duration> fenced, boolean lacksFencing) {}
+    public record Back(Duration after, Duration taken, Optional<Duration> fenced, boolean lacksFencing,
+            Duration sooner, Duration later) {}
 
     public boolean isDown() {
         return nodes.isEmpty();
@@ -90,15 +96,31 @@ public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back
                 .filter(timed -> timed.work() instanceof Work.Run run && !run.bringsDown()
                         && places.contains(run.node()))
                 .toList();
-        var last = rising.stream().map(timed -> timed.takesEffect(configuration)).max(Duration::compareTo);
+        var last = rising.stream().max(Comparator.comparing(Timed::ends));
         return last.filter(_ -> touched.containsAll(places)).map(end -> {
             var first = own.getFirst().begins();
             var fencings = timeline.stream()
                     .filter(timed -> timed.work() instanceof Work.Fence && timed.ends().compareTo(first) <= 0)
                     .toList();
-            return new Back(end, rising.getFirst().takesEffect(configuration),
+            // The event can fall anywhere between two heartbeats.
+            var period = Owners.timings(configuration).heartbeatPeriod();
+            return new Back(end.ends(), rising.getFirst().ends(),
                     fencings.stream().map(Timed::begins).findFirst(),
-                    fencings.stream().anyMatch(timed -> !timed.isKnown()));
+                    fencings.stream().anyMatch(timed -> !timed.isKnown()), period.plus(end.length()),
+                    period.plus(busyUntil(end.ends(), timeline)));
         });
+    }
+
+    /** For how long before that time at least one action runs. */
+    private static Duration busyUntil(Duration end, List<Timed> timeline) {
+        var busy = Duration.ZERO;
+        var reached = Duration.ZERO;
+        for (var timed : timeline.stream().sorted(Comparator.comparing(Timed::begins)).toList()) {
+            if (timed.ends().compareTo(reached) > 0 && timed.ends().compareTo(end) <= 0) {
+                busy = busy.plus(timed.ends().minus(Durations.longer(reached, timed.begins())));
+                reached = timed.ends();
+            }
+        }
+        return busy;
     }
 }

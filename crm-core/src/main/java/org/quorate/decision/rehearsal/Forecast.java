@@ -51,7 +51,7 @@ public final class Forecast {
         for (var timed : new Timeline(state, recorded).of(rehearsal, Duration.ZERO, _ -> Duration.ZERO)) {
             if (timed.work() instanceof Run run) {
                 played.computeIfAbsent(run.resource(), _ -> new ArrayList<>())
-                        .add(new Played(run, timed.begins(), timed.takesEffect(state.configuration())));
+                        .add(new Played(run, timed.begins(), timed.ends()));
             }
         }
         return played.entrySet().stream()

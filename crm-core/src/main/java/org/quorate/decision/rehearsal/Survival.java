@@ -25,6 +25,7 @@ import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.text.Durations;
 import org.quorate.policy.play.WhatIf;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -61,7 +62,7 @@ public final class Survival {
         this.now = now;
         this.atSetUp = atSetUp;
         this.recorded = recorded;
-        this.reaction = reaction.orElse(Timeline.REACTION);
+        this.reaction = reaction.orElse(Duration.ZERO);
     }
 
     private List<NodeName> members() {
@@ -195,7 +196,7 @@ public final class Survival {
         return work instanceof Work.Run run && Claims.isMadeBy(state, run)
                 ? state.resource(run.resource()).owners().stream()
                         .filter(owner -> lost.contains(owner.node()) && !owner.requiresFencing())
-                        .map(PossibleOwner::takeoverWait).reduce(Duration.ZERO, Timeline::later)
+                        .map(PossibleOwner::takeoverWait).reduce(Duration.ZERO, Durations::longer)
                 : Duration.ZERO;
     }
 
@@ -224,5 +225,9 @@ public final class Survival {
 
     Instant now() {
         return now;
+    }
+
+    Duration reaction() {
+        return reaction;
     }
 }

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.quorate.model.AgentName;
-import org.quorate.model.Configuration;
+import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.OpRecord;
 import org.quorate.state.work.Action;
@@ -21,16 +20,6 @@ import org.quorate.state.work.Work.Task;
 /** Times the actions of a rehearsal by how long each took when it last ran. */
 final class Timeline {
 
-    /** From a failure that is noticed to the first action: two commits and a decision. */
-    static final Duration REACTION = Duration.ofMillis(45);
-
-    /** A result reaches another node through the log. Its own node goes on at once. */
-    private static final Duration STEP = Duration.ofMillis(10);
-
-    /** Its start looks for the server every 2 s, and sleeps 2 s more when it has found it. */
-    private static final AgentName MYSQL = new AgentName("ocf", "heartbeat", "mysql");
-    private static final Duration MYSQL_LINGERS = Duration.ofSeconds(3);
-
     private final ClusterState before;
     private final Function<Work, Optional<Duration>> recorded;
     private final List<Timed> timed = new ArrayList<>();
@@ -38,11 +27,8 @@ final class Timeline {
     /** @param isKnown whether it has ever been timed */
     record Timed(Work work, Duration begins, Duration ends, boolean isKnown) {
 
-        /** When clients see its effect. What is ordered after it still waits for its end. */
-        Duration takesEffect(Configuration configuration) {
-            boolean lingers = work instanceof Run run && run.task() == Task.START && configuration
-                    .primitive(run.resource()).filter(one -> one.agent().equals(MYSQL)).isPresent();
-            return lingers ? later(begins, ends.minus(MYSQL_LINGERS)) : ends;
+        Duration length() {
+            return ends.minus(begins);
         }
     }
 
@@ -62,7 +48,8 @@ final class Timeline {
         var elapsed = Duration.ZERO;
         var transitions = rehearsal.transitions();
         for (int i = 0; i < transitions.size(); i++) {
-            elapsed = time(transitions.get(i), later(elapsed, noticed.plus(rehearsal.waitBefore(i))),
+            elapsed = time(transitions.get(i),
+                    Durations.longer(elapsed, noticed.plus(rehearsal.waitBefore(i))),
                     earliest);
         }
         return List.copyOf(timed);
@@ -70,13 +57,10 @@ final class Timeline {
 
     private Duration time(List<Action> transition, Duration start, Function<Work, Duration> earliest) {
         var ends = new HashMap<ActionId, Duration>();
-        var works = new HashMap<ActionId, Work>();
-        transition.forEach(action -> works.put(action.id(), action.work()));
         for (var action : transition) {
             var work = action.work();
-            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start)
-                    .plus(handOver(works.getOrDefault(id, work), work)))
-                    .reduce(later(start, earliest.apply(work)), Timeline::later);
+            var begins = action.after().stream().map(id -> ends.getOrDefault(id, start))
+                    .reduce(Durations.longer(start, earliest.apply(work)), Durations::longer);
             var end = begins;
             if (work instanceof Run run && run.task() == Task.NOTIFY) {
                 end = begins.plus(lastTime(work).orElse(Duration.ZERO));
@@ -88,18 +72,7 @@ final class Timeline {
             }
             ends.put(action.id(), end);
         }
-        return ends.values().stream().reduce(start, Timeline::later);
-    }
-
-    private static Duration handOver(Work first, Work then) {
-        return first instanceof Work.Fence
-                || (first instanceof Run one && then instanceof Run next && !one.node().equals(next.node()))
-                        ? STEP
-                        : Duration.ZERO;
-    }
-
-    static Duration later(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+        return ends.values().stream().reduce(start, Durations::longer);
     }
 
     /** The newest time on any node. A clone's first starts are slow, because they run at once. */

@@ -8,12 +8,17 @@ import { cached } from './past.js';
 const survival = cached('survive');
 
 /** @param {import('./types').Fate} fate */
+function range({ after = '0ms', sooner = '0ms', later = '0ms' }) {
+  return `${seconds(Math.max(0, millis(after) - millis(sooner)))} to ${seconds(millis(after) + millis(later))}`;
+}
+
+/** @param {import('./types').Fate} fate */
 function words(fate) {
   if (fate.nodes.length === 0) {
     return html('p.bad', `${fate.service} stays down: ${fate.why}`);
   }
   return fate.after !== undefined && html('p.warn',
-    `${fate.service} serves on ${fate.nodes.join(', ')} after about ${seconds(millis(fate.after))}${fate.fencingUnknown ? ' and the fencing' : ''}`);
+    `${fate.service} serves on ${fate.nodes.join(', ')} after ${range(fate)}${fate.fencingUnknown ? ' and the fencing' : ''}`);
 }
 
 /**

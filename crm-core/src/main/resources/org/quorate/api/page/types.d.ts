@@ -36,7 +36,7 @@ export interface Incident {
   outages: { resource: string; from: string; length: string; end: string }[];
 }
 export interface Change { version: number; at: string; user: string; node: string; message: string; content?: boolean }
-export interface Fate { service: string; nodes: string[]; after?: string; fencingUnknown?: boolean; why?: string }
+export interface Fate { service: string; nodes: string[]; after?: string; sooner?: string; later?: string; fencingUnknown?: boolean; why?: string }
 export interface Survival { cases: { lost: string[]; services: Fate[] }[]; omitted: number }
 /** What a view may use. */
 export interface Scene { status: Status; mayOperate: boolean }

@@ -16,12 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
+import org.quorate.membership.Timings;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
@@ -39,7 +38,6 @@ import org.quorate.state.Voter;
 
 class RehearsalTest {
 
-    private static final Duration NOTICED = DrillForecast.MONITOR_WAKES.plus(Timeline.REACTION);
     private static final Resource.Primitive DISK = primitive("disk", "ocf:heartbeat:Filesystem", Map.of(),
             Map.of());
     private static final Resource.Primitive DEVICE = primitive("power", "stonith:fence_ipmilan", Map.of(),
@@ -234,15 +232,17 @@ class RehearsalTest {
         assertThat(outages.get(r("webs"))).isBetween(Duration.ofSeconds(3), Duration.ofSeconds(4));
     }
 
-    @ParameterizedTest
-    @CsvSource({"ip web, 5", "web ip, 8"})
-    void mysqlAnswersBeforeItsAgentReturnsUnlessItsAddressWaits(String members, long seconds) {
-        var state = survivalOf("primitive web ocf:heartbeat:mysql op monitor interval=1s\n"
-                + "primitive ip ocf:quorate:Dummy\nlocation at all inf: n2\ngroup all " + members).state();
+    @Test
+    void aServiceMayAnswerAtAnyTimeOfItsLastStartOrTakeTwiceAsLong() {
+        var state = survivalOf("primitive web ocf:quorate:Dummy\nlocation at web 10: n2").state();
         state = started(state, "n2", NOON.plusSeconds(1), Duration.ofSeconds(8));
 
-        assertThat(DrillForecast.ofService(untimed(state, NOON.plusSeconds(9)), r("web"), n("n2"))
-                .orElseThrow().outages()).containsEntry(r("all"), NOTICED.plusSeconds(seconds));
+        var back = untimed(state, NOON).after(List.of(new Loss.Node(n("n2")))).stream()
+                .filter(fate -> fate.service().equals(r("web"))).findFirst().flatMap(Fate::back)
+                .orElseThrow();
+
+        assertThat(List.of(back.sooner(), back.later()))
+                .containsOnly(Timings.DEFAULT.heartbeatPeriod().plusSeconds(8));
     }
 
     private static ClusterState started(ClusterState state, String node, Instant at, Duration took) {
@@ -264,14 +264,16 @@ class RehearsalTest {
     }
 
     @Test
-    void stepsWithinOneNodeCostOnlyTheirAgentsTime() {
+    void instantAgentsLeaveOnlyTheReactionThatTheClusterHasShown() {
         var survival = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
                 + "primitive more ocf:quorate:Dummy\ngroup both web more\nlocation here both inf: n2");
-        var instant = untimed(survival.state(), NOON);
+        var reaction = Duration.ofMillis(70);
+        var instant = new Survival(survival.state(), NOON, voters(3), _ -> Optional.empty(),
+                Optional.of(reaction));
 
         var outages = DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages();
 
-        assertThat(outages).containsEntry(r("both"), NOTICED);
+        assertThat(outages).containsEntry(r("both"), reaction);
     }
 
     @Test

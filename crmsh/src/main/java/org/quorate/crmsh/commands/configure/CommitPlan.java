@@ -33,7 +33,7 @@ final class CommitPlan {
         effects.forEach(effect -> session.screen().errorLine("plan: " + effect.text("resource") + ": "
                 + String.join(", ",
                         effect.list("steps", step -> step.text("does") + " on " + step.text("node")))
-                + effect.maybe("interruption").map(time -> "; interrupted for at least " + time.text())
+                + effect.maybe("interruption").map(time -> "; interrupted for about " + time.text())
                         .orElse("")));
         return plan.has("unforeseen") || effects.stream().anyMatch(effect -> effect.flag("noticed", false));
     }

@@ -103,7 +103,7 @@ public record DrillCommand(Session session) {
         var hit = plan.field("services").items().stream().filter(fate -> fate.has("after")).toList();
         hit.forEach(fate -> session.say("  " + fate.text("service") + " would serve on "
                 + String.join(", ", fate.list("nodes", JsonAt::text))
-                + "; clients would get no answer for about " + Seconds.text(fate.field("outage").duration())
+                + "; clients would get no answer for " + Estimate.of(fate, "outage").text()
                 + (fate.flag("fencingUnknown", false) ? " and the fencing" : "")));
         var graced = graced(plan);
         graced.forEach(fate -> session.say("  " + fate.text("service")
@@ -145,9 +145,9 @@ public record DrillCommand(Session session) {
         }
     }
 
-    private static Duration longest(JsonAt plan, String field) {
-        return plan.field("services").items().stream().flatMap(fate -> fate.maybe(field).stream())
-                .map(JsonAt::duration).max(Duration::compareTo).orElse(Duration.ZERO);
+    private static Estimate longest(JsonAt plan, String field) {
+        return plan.field("services").items().stream().filter(fate -> fate.has(field))
+                .map(fate -> Estimate.of(fate, field)).reduce(Estimate.NONE, Estimate::longer);
     }
 
     /** Waits until the drill is over. Returns what went wrong; empty if nothing did. */
@@ -161,7 +161,7 @@ public record DrillCommand(Session session) {
                                 .incarnation())
                         .isEmpty();
         if (!await(() -> session.status(ANSWER).filter(hasNoticed).isPresent(),
-                NOTICE.plus(longest(plan, "after")))) {
+                NOTICE.plus(longest(plan, "after").most()))) {
             return "the cluster has noticed nothing" + (mishap == Mishap.SERVICE
                     ? "; the resource may have no process"
                     : "; see crm status");

@@ -14,7 +14,7 @@ import org.quorate.display.Seconds;
  * @param answers when the check got an answer, in nanoseconds; the first is from before the drill
  * @param end when the check was ended
  */
-record DrillReport(Duration forecast, List<Long> answers, long end) {
+record DrillReport(Estimate forecast, List<Long> answers, long end) {
 
     private static final int COLUMNS = 60;
     /** The plot shows at least this much before and after the outage. */
@@ -45,12 +45,14 @@ record DrillReport(Duration forecast, List<Long> answers, long end) {
 
     Json.Fields json() {
         return Json.object().put("outage", outage().toMillis() + "ms")
-                .put("forecast", forecast.toMillis() + "ms").put("answers", answers.size());
+                .put("forecast", forecast.usual().toMillis() + "ms")
+                .put("forecastLeast", forecast.least().toMillis() + "ms")
+                .put("forecastMost", forecast.most().toMillis() + "ms").put("answers", answers.size());
     }
 
     List<String> lines(String served) {
         var gap = longest();
-        long longer = Math.max(gap.length(), forecast.toNanos());
+        long longer = Math.max(gap.length(), forecast.usual().toNanos());
         long margin = Math.max(MARGIN, longer / 4);
         long from = gap.from() - margin;
         long step = (longer + 2 * margin) / COLUMNS;
@@ -59,14 +61,15 @@ record DrillReport(Duration forecast, List<Long> answers, long end) {
                 .filter(each -> each.equals(gap) || each.length() > Math.max(2 * step, MARGIN / 2)).toList();
         return List.of(
                 "Clients had no answer for " + Seconds.text(outage()) + "; the forecast was "
-                        + Seconds.text(forecast) + ".",
+                        + forecast.text() + ".",
                 "",
                 "  measured  " + bar(shown, from, step, served) + "  " + Seconds.text(outage()),
                 "  forecast "
                         + " "
-                        + bar(List.of(new Gap(gap.from(), gap.from() + forecast.toNanos())), from, step,
+                        + bar(List.of(new Gap(gap.from(), gap.from() + forecast.usual().toNanos())), from,
+                                step,
                                 served)
-                        + "  " + Seconds.text(forecast),
+                        + "  " + Seconds.text(forecast.usual()),
                 "            0" + " ".repeat(COLUMNS - 1 - span.length()) + span);
     }
 

@@ -8,7 +8,6 @@ import java.util.Optional;
 import org.quorate.codec.JsonAt;
 import org.quorate.display.Paint;
 import org.quorate.display.Paint.Tone;
-import org.quorate.display.Seconds;
 import org.quorate.display.Wrapping;
 import org.quorate.model.text.Printable;
 
@@ -37,8 +36,8 @@ record SurvivalTable(JsonAt reply) {
             return Optional.of("STAYS DOWN: " + fate.text("why", ""));
         }
         return fate.maybe("after")
-                .map(after -> "serves on " + String.join(", ", fate.list("nodes", JsonAt::text))
-                        + " after about " + Seconds.text(after.duration())
+                .map(_ -> "serves on " + String.join(", ", fate.list("nodes", JsonAt::text))
+                        + " after " + Estimate.of(fate, "after").text()
                         + (fate.flag("fencingUnknown", false) ? " and the fencing" : ""));
     }
 

@@ -76,7 +76,7 @@ class CommitCommandsTest {
         assertThat(configure("delete l\ncommit -m why", ShellOptions.Flag.PROMPT))
                 .isEqualTo(ExitStatus.REFUSED);
 
-        assertThat(screen.err).contains("plan: a: stop on n1, start on n2; interrupted for at least 2s");
+        assertThat(screen.err).contains("plan: a: stop on n1, start on n2; interrupted for about 2s");
         assertThat(daemon.posted("/v1/edit")).isEmpty();
     }
 
