@@ -50,7 +50,7 @@ tr ':' '\n' <"$class_path_file" | while IFS= read -r jar; do
     name=${jar##*/}
     cp -p "$jar" "$new/lib/$build/$name"
     case $name in
-    ratis-* | log4j-*) programs=quorated ;;
+    ratis-* | log4j-* | httpcore5-*) programs=quorated ;;
     crmsh-* | jline-* | commons-*) programs=crm ;;
     *) programs='quorated crm' ;;
     esac
@@ -64,7 +64,7 @@ done
 copy_tree "$root/resource-agents/ocf/quorate" "$new/lib/ocf/resource.d/quorate"
 copy_tree "$root/resource-agents/helpers" "$new/lib/helpers"
 copy_tree "$root/resource-agents/alerts" "$new/lib/alerts"
-copy_tree "$root/resource-agents/guardian" "$new/lib/guardian"
+copy_tree "$root/crm-core/src/main/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
 copy_tree "$root/docs" "$new/docs"
 cp -p "$root/README.md" "$new"

@@ -68,7 +68,8 @@ public final class ExecutorFixture implements AutoCloseable {
             throws IOException {
         var folders = new Folders(Folders.DEFAULT_OCF_ROOT, folder.resolve("ocf"),
                 REPOSITORY.resolve("resource-agents/helpers"), fenceAgents, folder.resolve("state"),
-                folder.resolve("run"), folder.resolve("etc"));
+                folder.resolve("run"), folder.resolve("etc"),
+                REPOSITORY.resolve("crm-core/src/main/guardian/quorate-guardian"));
         var settings = new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4, tracking, openFiles);
         Files.createDirectories(folder.resolve("ocf/quorate"));
         return new ExecutorFixture(settings);
@@ -92,7 +93,7 @@ public final class ExecutorFixture implements AutoCloseable {
                 .untilAsserted(() -> assertThat(copying.start().onExit().join().exitValue()).isZero());
         settings = new ExecutorSettings(
                 new Folders(folders.ocfRoot(), folders.ourAgents(), folders.helpers(), folders.fenceAgents(),
-                        folders.agentState(), run, folders.etc()),
+                        folders.agentState(), run, folders.etc(), folders.guardian()),
                 settings.nodeToken(), settings.parallel(), settings.tracking(), settings.openFiles());
         executor = open();
     }
@@ -193,7 +194,7 @@ public final class ExecutorFixture implements AutoCloseable {
     /** Starts the repository's guardian on this executor's folders. The caller closes it. */
     public Guardian startGuardian() throws IOException {
         return Guardian.startForTraining(settings,
-                REPOSITORY.resolve("resource-agents/guardian/quorate-guardian"));
+                settings.folders().guardian());
     }
 
     public static boolean isAlive(long pid) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class GuardianSleepTest {
 
-    private static final Path MODULES = ExecutorFixture.REPOSITORY.resolve("resource-agents/guardian");
+    private static final Path MODULES = ExecutorFixture.REPOSITORY.resolve("crm-core/src/main/guardian");
 
     @Test
     void everyWayOfChangingTheOrdersEndsItsSleep(@TempDir Path run) throws IOException {

@@ -76,7 +76,8 @@ class GuardianTimingTest {
     @ParameterizedTest
     @CsvSource({"real-time, 144", "nice, 144", "none, 1124"})
     void expectsToBeSlowWithoutPriority(String priority, String millis) throws IOException {
-        var perl = new ProcessBuilder("perl", "-I" + ExecutorFixture.REPOSITORY + "/resource-agents/guardian",
+        var perl = new ProcessBuilder("perl",
+                "-I" + ExecutorFixture.REPOSITORY + "/crm-core/src/main/guardian",
                 "-MBudget", "-e", "Budget::begin(undef, priority => shift); print Budget::expected(200)",
                 priority).redirectErrorStream(true).start();
 

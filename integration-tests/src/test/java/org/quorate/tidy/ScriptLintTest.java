@@ -13,7 +13,7 @@ class ScriptLintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
-            "perlcritic --quiet packaging/src/dist/lib/*.pl resource-agents/guardian/*",
+            "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})

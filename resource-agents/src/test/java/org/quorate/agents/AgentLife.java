@@ -54,7 +54,7 @@ final class AgentLife {
     static ExecutorSettings settings(Path folder, Path ocfRoot) {
         var folders = new Folders(ocfRoot, folder.resolve("agents"),
                 Namespace.MODULE.resolve("helpers"), Folders.DEFAULT_FENCE_AGENTS, folder.resolve("state"),
-                folder.resolve("run"));
+                folder.resolve("run")).withGuardian(Namespace.GUARDIAN);
         try {
             Files.createDirectories(folders.ourAgents());
             Files.createSymbolicLink(folders.ourAgents().resolve("quorate"),

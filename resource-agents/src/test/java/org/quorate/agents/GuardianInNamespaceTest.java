@@ -29,7 +29,7 @@ class GuardianInNamespaceTest {
             Files.writeString(run.resolve("deadline"), line + line);
 
             var ended = node.run(
-                    "perl '" + Namespace.MODULE.resolve("guardian/quorate-guardian") + "' '" + run
+                    "perl '" + Namespace.GUARDIAN + "' '" + run
                             + "' ns-test -");
 
             assertThat(ended.status()).isZero();
@@ -55,7 +55,7 @@ class GuardianInNamespaceTest {
             node.run("ip addr add 10.9.0.5/24 dev v0; echo 10.9.0.5/24 v0 >'" + node.addresses() + "/vip'");
 
             var ended = node.run("mount --bind '" + folder + "/uptime' /proc/uptime; timeout 10 perl '"
-                    + Namespace.MODULE.resolve("guardian/quorate-guardian") + "' '" + node.runFolder()
+                    + Namespace.GUARDIAN + "' '" + node.runFolder()
                     + "' ns-test -");
 
             assertThat(ended.status()).as(ended.text()).isZero();

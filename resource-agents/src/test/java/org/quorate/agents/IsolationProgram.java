@@ -128,7 +128,7 @@ final class IsolationProgram {
 
     private void callGuardian() throws Exception {
         Files.writeString(settings.folders().run().resolve("deadline"), "1 0 0\n1 0 0\n");
-        shell("perl '" + Namespace.MODULE.resolve("guardian/quorate-guardian") + "' '"
+        shell("perl '" + Namespace.GUARDIAN + "' '"
                 + settings.folders().run() + "' " + settings.nodeToken() + " - now");
     }
 

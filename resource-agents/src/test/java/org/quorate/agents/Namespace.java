@@ -18,6 +18,7 @@ import java.util.Map;
 final class Namespace implements AutoCloseable {
 
     static final Path MODULE = Path.of("").toAbsolutePath();
+    static final Path GUARDIAN = MODULE.resolveSibling("crm-core/src/main/guardian/quorate-guardian");
     private static final String SET_UP = """
             ip link set lo up && ip link add v0 type veth peer name v1 \
             && ip link set v0 up && ip link set v1 up \

@@ -79,7 +79,7 @@ final class PauseProgram {
         Files.writeString(run.resolve("holds"), "0 0 0\n1 0 1\nvip pause - 0\n");
         return new ProcessBuilder("sh", "-c",
                 "perl \"$0\" \"$1\" \"$2\" \"$(findmnt -fnt cgroup2 -o TARGET)/quorate/$2\" now",
-                Namespace.MODULE.resolve("guardian/quorate-guardian").toString(), run.toString(),
+                Namespace.GUARDIAN.toString(), run.toString(),
                 settings.nodeToken()).inheritIO().start().waitFor() == 0;
     }
 

@@ -17,7 +17,7 @@ class UnconfirmedFreezeTest {
             throws IOException {
         var script = Namespace.MODULE.resolve("src/test/resources/org/quorate/agents/sleeper.pl");
 
-        var perl = new ProcessBuilder("perl", "-I" + Namespace.MODULE.resolve("guardian"), script.toString(),
+        var perl = new ProcessBuilder("perl", "-I" + Namespace.GUARDIAN.getParent(), script.toString(),
                 folder.toString(), call).redirectErrorStream(true).start();
 
         assertThat(perl.getInputStream()).hasContent(verdict);

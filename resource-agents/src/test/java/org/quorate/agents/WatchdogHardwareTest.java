@@ -39,7 +39,7 @@ class WatchdogHardwareTest {
         Files.writeString(run.resolve("watchdog"), "1 " + Files.createFile(run.resolve("device")) + "\n");
         var said = run.resolve("said");
 
-        var perl = new ProcessBuilder("perl", "-I" + Namespace.MODULE.resolve("guardian"), "-e", GUARDIAN,
+        var perl = new ProcessBuilder("perl", "-I" + Namespace.GUARDIAN.getParent(), "-e", GUARDIAN,
                 run.toString(), String.valueOf(shortestSeconds))
                 .redirectErrorStream(true).redirectOutput(said.toFile()).start();
 

@@ -24,14 +24,26 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
      * @param run private to this node, on tmpfs, kept over a restart of the daemon
      * @param etc has the init scripts in {@code init.d}, and Heartbeat's in {@code ha.d/resource.d}; the
      *     plugins of Nagios are in {@code usr/lib/nagios/plugins} beside it
+     * @param guardian the guardian's program
      */
     public record Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
-            Path run, Path etc) {
+            Path run, Path etc, Path guardian) {
+
+        /** The guardian lies beside the helpers, as in the distribution. */
+        public Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
+                Path run, Path etc) {
+            this(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, etc,
+                    helpers.resolveSibling("guardian/quorate-guardian"));
+        }
 
         /** Uses this machine's {@code /etc}. */
         public Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
                 Path run) {
             this(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, Path.of("/etc"));
+        }
+
+        public Folders withGuardian(Path program) {
+            return new Folders(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, etc, program);
         }
 
         public Path plugins() {

@@ -17,9 +17,8 @@ public record GuardianProgram(List<String> command, Path log) {
         command = List.copyOf(command);
     }
 
-    /** The guardian that lies beside the agents' helpers. */
     public static GuardianProgram of(ExecutorSettings settings) {
-        return of(settings, settings.folders().helpers().resolveSibling("guardian/quorate-guardian"));
+        return of(settings, settings.folders().guardian());
     }
 
     static GuardianProgram of(ExecutorSettings settings, Path script) {

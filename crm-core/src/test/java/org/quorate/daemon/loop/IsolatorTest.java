@@ -49,7 +49,8 @@ class IsolatorTest {
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
         var folders = new ExecutorSettings.Folders(folder, folder,
                 Path.of("../resource-agents/helpers").toAbsolutePath(), folder, folder,
-                folder.resolve("run"));
+                folder.resolve("run"))
+                .withGuardian(Path.of("src/main/guardian/quorate-guardian").toAbsolutePath());
         executor = LocalExecutor.open(
                 new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4,
                         ExecutorSettings.Tracking.MARKS),

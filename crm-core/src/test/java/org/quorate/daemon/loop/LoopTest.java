@@ -31,12 +31,13 @@ class LoopTest {
     @Test
     void aFailureIsKnownBeforeADaemonWithNothingToStopEnds(@TempDir Path folder) throws IOException {
         var folders = new ExecutorSettings.Folders(folder, folder, AGENTS.resolve("helpers"), folder, folder,
-                folder.resolve("run"));
+                folder.resolve("run"))
+                .withGuardian(Path.of("src/main/guardian/quorate-guardian").toAbsolutePath());
         var settings = new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 1,
                 ExecutorSettings.Tracking.MARKS);
         var reports = new LocalExecutor.Reports(_ -> {}, _ -> {}, (_, _) -> {});
         try (var executor = LocalExecutor.open(settings, Vault.NONE, reports);
-                var guardian = Guardian.start(settings, AGENTS.resolve("guardian/quorate-guardian"))) {
+                var guardian = Guardian.start(settings, folders.guardian())) {
             var effects = effects(executor, guardian);
             var self = new LocalState.Self(SELF, "life", Story.TRAITS, guardian.inheritance(),
                     LocalState.Pausing.IMPOSSIBLE);

@@ -27,7 +27,7 @@ import org.quorate.state.Guard;
 class GuardedWatchdogTest {
 
     private static final Path SCRIPT = ExecutorFixture.REPOSITORY
-            .resolve("resource-agents/guardian/quorate-guardian");
+            .resolve("crm-core/src/main/guardian/quorate-guardian");
     /** Twice the driver timeout of 1 s, plus the time that the reset takes. */
     private static final Duration NOTICE = Duration.ofMillis(2500);
 

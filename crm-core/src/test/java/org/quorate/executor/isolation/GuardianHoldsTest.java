@@ -35,7 +35,7 @@ import org.quorate.state.Guard;
 class GuardianHoldsTest {
 
     private static final Path SCRIPT = ExecutorFixture.REPOSITORY
-            .resolve("resource-agents/guardian/quorate-guardian");
+            .resolve("crm-core/src/main/guardian/quorate-guardian");
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final Duration PAST = Duration.ofSeconds(-1);
 

@@ -28,7 +28,7 @@ import org.quorate.node.isolation.Inheritance;
 class GuardianTest {
 
     private static final Path SCRIPT = ExecutorFixture.REPOSITORY
-            .resolve("resource-agents/guardian/quorate-guardian");
+            .resolve("crm-core/src/main/guardian/quorate-guardian");
     private static final String SERVICE = """
             setsid sleep 1000 &
             echo $! >"$HA_RSCTMP/service-$OCF_RESOURCE_INSTANCE\"""";

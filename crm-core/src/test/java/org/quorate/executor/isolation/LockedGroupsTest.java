@@ -47,7 +47,7 @@ class LockedGroupsTest {
         db = service("db");
         long daemon = start("sleep", "1000").pid();
         files = OrderFiles.inherit(run, daemon, ProcessTable.stat(daemon).orElseThrow().startTicks());
-        guardian = start("perl", ExecutorFixture.REPOSITORY + "/resource-agents/guardian/quorate-guardian",
+        guardian = start("perl", ExecutorFixture.REPOSITORY + "/crm-core/src/main/guardian/quorate-guardian",
                 run.toString(), "locked-" + daemon, root + "/groups");
         assertThat(guardian.inputReader().readLine()).startsWith("watching");
         lock = lock();
