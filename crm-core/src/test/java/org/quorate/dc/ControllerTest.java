@@ -226,6 +226,19 @@ class ControllerTest extends ControllerFixture {
     }
 
     @Test
+    void aWakeUpThatComesJustTooEarlyAsksForNoOtherAtOnce() {
+        story = Story.ofMembers(1).configure(Story.primitive("db", "failure-timeout", "30s"));
+        story.adopt(fresh(start("n1", 1, "db")));
+        story.ended(1, 1);
+        applied();
+        now = NOON.plusSeconds(30).minusNanos(1);
+
+        lead();
+
+        assertThat(wakes()).containsExactly(now.plus(Controller.RETRY));
+    }
+
+    @Test
     void pausesAfterALongDecisionUnlessTheStateChanges() {
         applied();
         lead();

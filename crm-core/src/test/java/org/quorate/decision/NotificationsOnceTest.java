@@ -78,6 +78,18 @@ class NotificationsOnceTest {
         }
     }
 
+    @Test
+    void aPostNotificationThatIsQueuedBehindAStartIsNotAddedAgainByEachDecisionOfARestart() {
+        Settling.settle(story, run -> run.expected().number());
+        story.apply(Story.joined("n3", 1, Story.UPGRADED));
+        notifications(adoptNext(), "pre").forEach(action -> story.apply(Story.result(action, 0)));
+        story.apply(new Command.RestartResource("restart", r("c"), Story.NOON));
+
+        var first = notifications(adoptNext(), "post");
+
+        assertThat(notifications(adoptNext(), "post")).isNotEmpty().hasSameSizeAs(first);
+    }
+
     private Transition adoptNext() {
         var next = Scheduler.schedule(story.state(), Story.NOON).transition();
         story.apply(new Command.AdoptTransition(next, Story.NOON));

@@ -98,6 +98,17 @@ class UnreportedNodePlanTest {
     }
 
     @Test
+    void whatNeedsAPromotedInstanceRunsOnWhileThatIsProbedAndAnotherInstanceRecovers() {
+        dbRunsOnAPromotedDisk();
+        story.refresh("disk");
+
+        story.ended(decide().indexOf("probe disk on n2") + 1, 0);
+        story.ended(decide().indexOf("monitor disk on n2") + 1, 1);
+
+        assertThat(decide()).contains("probe disk on n1", "stop disk on n2").doesNotContain("stop db on n1");
+    }
+
+    @Test
     void nothingStartsOnAFailedResourceWhoseRecoveryWaitsForARestartingDaemon() {
         story.configure(Story.primitive("web", "target-role", "Stopped"));
         constrain("order after Mandatory db web");

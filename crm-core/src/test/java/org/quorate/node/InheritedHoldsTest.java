@@ -203,4 +203,32 @@ class InheritedHoldsTest {
         assertThat(node.all(NodeEffect.Isolate.class)).singleElement().asString().contains("resource=disk")
                 .contains("action=DEMOTE");
     }
+
+    @Test
+    void aStartThatWaitsForItsProbeDoesNotEndTheGuardOfWhatWasPromoted() {
+        var before = OneNode.upgraded();
+        before.story.configure(primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
+        before.story.adopt(fresh(Story.promote("n1", 1, "disk")));
+        var node = before.restarted(new Inheritance.Unlisted(MINUTE));
+
+        node.story.adopt(fresh(probe("n1", 2, "disk")), fresh(start("n1", 2, "disk"), 1));
+        node.observeState();
+
+        assertThat(node.begun()).isEqualTo("monitor disk");
+        assertThat(node.guard("disk")).isLessThanOrEqualTo(MINUTE);
+    }
+
+    @Test
+    void aFailedProbeOfWhatTheGuardianHasKilledHoldsUpNoOtherStart() {
+        var node = probing(restarted(OneNode.START - 1));
+        node.ended(1, ExitCode.ERROR);
+        node.commit();
+        node.ended(2, ExitCode.NOT_RUNNING);
+        node.commit();
+
+        node.story.adopt(fresh(start("n1", 2, "slow")));
+        node.observeState();
+
+        assertThat(node.begun()).isEqualTo("start slow");
+    }
 }

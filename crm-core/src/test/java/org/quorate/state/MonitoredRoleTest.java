@@ -56,4 +56,16 @@ class MonitoredRoleTest {
 
         assertThat(story.resource("db").on(n("n1")).failures()).doesNotContainKey("monitor_10000");
     }
+
+    @Test
+    void anInstanceThatWronglySaidThatItIsPromotedDoesNotFailAgainByRunningUnpromoted() {
+        story.configure(Story.clone("dbs", "db", "promotable", "true")).started("n1", 1, "db");
+        var monitor = monitored(Role.UNPROMOTED, ExitCode.OK);
+        monitorSays(monitor, 1, ExitCode.PROMOTED);
+        var failures = story.resource("db").on(n("n1")).failures();
+
+        monitorSays(monitor, 2, ExitCode.OK);
+
+        assertThat(story.resource("db").on(n("n1")).failures()).isNotEmpty().isEqualTo(failures);
+    }
 }

@@ -1,4 +1,4 @@
-/** Records which planted bugs, fixed seeds and fault scenarios a test run covered, for {@code bin/found}. */
+/** Records which planted bugs and fault scenarios a test run covered, for {@code bin/found}. */
 @NullMarked
 package org.quorate.inventory;
 

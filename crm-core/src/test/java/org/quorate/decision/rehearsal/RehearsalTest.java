@@ -267,13 +267,11 @@ class RehearsalTest {
     void instantAgentsLeaveOnlyTheReactionThatTheClusterHasShown() {
         var survival = survivalOf("primitive web ocf:quorate:Dummy op monitor interval=1s\n"
                 + "primitive more ocf:quorate:Dummy\ngroup both web more\nlocation here both inf: n2");
-        var reaction = Duration.ofMillis(70);
         var instant = new Survival(survival.state(), NOON, voters(3), _ -> Optional.empty(),
-                Optional.of(reaction));
+                Optional.of(Duration.ofMillis(70)));
 
-        var outages = DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages();
-
-        assertThat(outages).containsEntry(r("both"), reaction);
+        assertThat(DrillForecast.ofService(instant, r("web"), n("n2")).orElseThrow().outages())
+                .containsEntry(r("both"), Duration.ofMillis(70));
     }
 
     @Test
