@@ -34,8 +34,10 @@
     <compress.version>1.28.0</compress.version>
     <dbus.version>5.2.2</dbus.version>
     <httpcore.version>5.4.4</httpcore.version>
+    <woodstox.version>7.3.0</woodstox.version>
     <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
+    <module.unshipped>true</module.unshipped>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dquorate.several-nodes=true</test.jvm.flags>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <test.jvm.brief>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.brief>
@@ -62,6 +64,7 @@
       <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-core</artifactId><version>${dbus.version}</version></dependency>
       <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-transport-native-unixsocket</artifactId><version>${dbus.version}</version></dependency>
       <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>${httpcore.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId><version>${woodstox.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
@@ -295,6 +298,60 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Rewrites the product's classes as the assembly does, so that the tests run on what users get. -->
+      <id>shipped-bytecode</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>plain-bytecode</id>
+                <phase>process-test-classes</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <skip>${module.unshipped}</skip>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${project.basedir}/../build-tools/src/main/java/quorate/build/PlainBytecode.java</argument>
+                    <classpath/>
+                    <argument>${project.build.outputDirectory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Mutation testing of the safety core for ./verify. The reports are in target/quick/pit-reports. -->
+      <id>mutants</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
+            </dependencies>
+            <configuration>
+              <!-- Only pure tests: a mutant must not start or kill a process. -->
+              <targetTests>org.quorate.state.*Test,org.quorate.node.*Test,org.quorate.pair.*Test,org.quorate.dc.*Test,org.quorate.decision.*Test,org.quorate.transition.*Test,org.quorate.membership.lease.*Test</targetTests>
+              <excludedTestClasses>*PropertyTest,*LargeCommitsTest</excludedTestClasses>
+              <failWhenNoMutations>false</failWhenNoMutations>
+              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx1g</jvmArgs>
+              <outputFormats>CSV,HTML</outputFormats>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+            </configuration>
           </plugin>
         </plugins>
       </build>

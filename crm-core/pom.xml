@@ -8,6 +8,7 @@
   </parent>
   <artifactId>crm-core</artifactId>
   <packaging>jar</packaging>
+  <properties><module.unshipped>false</module.unshipped></properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-membership</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
@@ -16,6 +17,7 @@
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <!-- A log entry changes only a few of thousands of resources, so successive states share the rest. -->
     <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId></dependency>
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <!-- Queries systemd units over D-Bus. -->
     <dependency><groupId>com.github.hypfvieh</groupId><artifactId>dbus-java-core</artifactId></dependency>

@@ -28,6 +28,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,10 @@ public final class PlainBytecode {
                 .of(ClassHierarchyResolver.ofResourceParsing(classes).cached()));
     }
 
-    /** The arguments are a class path, and the folder that gets the rewritten jars of Quorate in it. */
+    /**
+     * The arguments are a class path and a folder. If the folder is on that path, its classes are rewritten
+     * in place. Otherwise it gets the rewritten jars of Quorate. A second rewriting changes nothing.
+     */
     public static void main(String[] arguments) throws IOException {
         var jars = new ArrayList<File>();
         var places = new ArrayList<URL>();
@@ -64,10 +68,28 @@ public final class PlainBytecode {
         }
         try (var classes = new URLClassLoader(places.toArray(URL[]::new))) {
             var plain = new PlainBytecode(classes);
+            if (jars.contains(new File(arguments[1]))) {
+                plain.rewriteInPlace(Path.of(arguments[1]));
+                return;
+            }
             for (var jar : jars) {
                 if (jar.getName().startsWith("crm")) {
                     plain.rewrite(jar, Path.of(arguments[1], jar.getName()));
                 }
+            }
+        }
+    }
+
+    private void rewriteInPlace(Path folder) throws IOException {
+        var entries = new LinkedHashMap<String, byte[]>();
+        try (var found = Files.walk(folder)) {
+            for (var file : found.filter(path -> path.toString().endsWith(CLASS)).toList()) {
+                entries.put(folder.relativize(file).toString(), Files.readAllBytes(file));
+            }
+        }
+        for (var entry : rewrite(entries).entrySet()) {
+            if (!Arrays.equals(entry.getValue(), entries.get(entry.getKey()))) {
+                Files.write(folder.resolve(entry.getKey()), entry.getValue());
             }
         }
     }

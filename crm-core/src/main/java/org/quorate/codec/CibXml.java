@@ -1,16 +1,20 @@
 package org.quorate.codec;
 
+import com.ctc.wstx.api.WstxInputProperties;
+import com.ctc.wstx.stax.WstxInputFactory;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import org.codehaus.stax2.XMLInputFactory2;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
@@ -43,25 +47,26 @@ public final class CibXml {
 
     /** Reads any element. */
     public static Element readElement(byte[] bytes) {
-        return PlainXml.read(bytes).orElseGet(() -> readAny(bytes));
-    }
-
-    /** Reads any element with the full XML parser. */
-    static Element readAny(byte[] bytes) {
         try {
             var in = factory().createXMLStreamReader(new ByteArrayInputStream(bytes));
             try {
                 return document(in);
+            } catch (XMLStreamException e) {
+                throw malformed(e, where(Objects.requireNonNullElse(e.getLocation(), in.getLocation())));
             } finally {
                 in.close();
             }
         } catch (XMLStreamException e) {
-            throw new CodecException("this is not well-formed XML: " + firstLine(e), where(e.getLocation()));
+            throw malformed(e, "line 1");
         }
     }
 
     private static XMLInputFactory factory() {
-        var factory = XMLInputFactory.newDefaultFactory();
+        var factory = new WstxInputFactory();
+        // Otherwise an error in a text would be thrown later, and unchecked.
+        factory.setProperty(XMLInputFactory2.P_LAZY_PARSING, false);
+        // A value can be as long as the input, which has its own limit.
+        factory.setProperty(WstxInputProperties.P_MAX_ATTRIBUTE_SIZE, Integer.MAX_VALUE);
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, true);
@@ -131,9 +136,9 @@ public final class CibXml {
         private Open open() {
             var attributes = new LinkedHashMap<String, String>();
             for (var i = 0; i < in.getAttributeCount(); i++) {
-                attributes.put(in.getAttributeLocalName(i).intern(), in.getAttributeValue(i));
+                attributes.put(in.getAttributeLocalName(i), in.getAttributeValue(i));
             }
-            return new Open(in.getLocalName().intern(), attributes, new ArrayList<>(), new StringBuilder(),
+            return new Open(in.getLocalName(), attributes, new ArrayList<>(), new StringBuilder(),
                     new ArrayList<>());
         }
 
@@ -147,13 +152,10 @@ public final class CibXml {
         return "line " + location.getLineNumber() + ", column " + location.getColumnNumber();
     }
 
-    /** The parser's error message without its position prefix. */
-    private static String firstLine(XMLStreamException e) {
-        var text = String.valueOf(e.getMessage());
-        return text
-                .substring(text.indexOf("Message: ")
-                        + "Message: ".length() * (text.contains("Message: ") ? 1 : 0))
-                .lines().findFirst().orElse("");
+    /** The second line of the parser's message only repeats the position. */
+    private static CodecException malformed(XMLStreamException e, String where) {
+        return new CodecException("this is not well-formed XML: "
+                + String.valueOf(e.getMessage()).lines().findFirst().orElse(""), where);
     }
 
     /** Writes a CIB so that it reads back unchanged. */
