@@ -56,7 +56,7 @@ class SimulateErrorsTest extends SimulateFixture {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"cib.xml|<cib><configuration/>|line 1, column 22",
+    @CsvSource(delimiter = '|', value = {"cib.xml|<cib><configuration/>|line 1, column 21",
             "cib.xml|<nodes/>|the outermost element of a CIB is <cib>, not <nodes>",
             "cib.json|{\"configuration\": 5}|configuration",
             "c.crm|primitve x Dummy|did you mean 'primitive'?",
