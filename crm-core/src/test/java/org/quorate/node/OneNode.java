@@ -93,6 +93,22 @@ final class OneNode {
         return node;
     }
 
+    /** A member with graces, on a machine with those means. Its incarnation is the second. */
+    static OneNode on(NodeStatus.Traits traits, LocalState.Pausing pausing) {
+        var node = outside(Story.withGraces(3));
+        node.local = LocalState
+                .initial(new LocalState.Self(n("n1"), "life-n1-2", traits, Inheritance.NOTHING, pausing));
+        node.rejoin();
+        return node;
+    }
+
+    /** Adopts a transition, and shows it to the controller. */
+    OneNode given(Story.Draft... drafts) {
+        assertThat(story.adopt(drafts)).isInstanceOf(Outcome.Accepted.class);
+        observeState();
+        return this;
+    }
+
     /** The next daemon of this node, as a member with a lease. */
     OneNode restarted(Inheritance inheritance) {
         var next = new OneNode(story, "life-n1-2", local.self().traits(), inheritance);
@@ -180,7 +196,7 @@ final class OneNode {
 
     /** Makes the resource run here, with its start committed and no longer in the transition. */
     OneNode running(String resource) {
-        story.adopt(Story.fresh(Story.start("n1", 1, resource)));
+        story.adopt(Story.fresh(Story.start("n1", local.mine().value(), resource)));
         observeState();
         ended(1, ExitCode.OK);
         commit();

@@ -8,53 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.membership.Incarnation;
-import org.quorate.membership.Leadership;
-import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.model.NvSet;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
-import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
 import org.quorate.state.ownership.Pairs;
 
-/** Drives the controller of n1, whose peer n2 falls silent. The simulator covers the interplay of two. */
-class PairControllerTest {
-
-    private static final NodeName N1 = new NodeName("n1");
-    private static final NodeName N2 = new NodeName("n2");
-    private static final List<Voter> VOTERS = Stream.of(N1, N2)
-            .map(name -> new Voter(name, NodeStatus.Kind.NODE, 1, name + ":1", List.of(name + ":2")))
-            .toList();
-    private static final Duration LOOK = Duration.ofMillis(100);
-
-    private final Story story = Story.withGraces(2);
-    private final SortedMap<String, String> attributes = new TreeMap<>();
-    private PairState state = PairState.initial(N1, 0);
-    private Duration silence = Duration.ZERO;
-    private long now;
-    private boolean hasJoined = true;
-    private boolean isLeaving;
-    private Optional<String> logFault = Optional.empty();
-
-    @BeforeEach
-    void formAPairWithADevice() {
-        story.apply(new Command.FormPair(VOTERS, Story.NOON));
-        story.configure(
-                Story.primitive("power", "stonith:fence_lab", Map.of("pcmk_host_list", "n1,n2"), Map.of()));
-    }
+/** When a node shoots its silent peer. The simulator covers the interplay of two. */
+class PairControllerTest extends PairFixture {
 
     @Test
     void theFirstShootsAfterTheGraceWithAClosedReplicaAndTurnsThePeerOnLast() {
@@ -174,7 +145,7 @@ class PairControllerTest {
     }
 
     private void awaitThird(NodeStatus.Kind kind) {
-        story.apply(new Command.ChangeVoters("add", Story.NOON, Story.ORIGIN, -1, VOTERS,
+        story.apply(new Command.ChangeVoters("add", Story.NOON, Story.ORIGIN, -1, Story.PAIR,
                 new VoterChange.Add(new NodeName("arb"), kind, "arb:1", List.of("arb:2"))));
         assertThat(story.state().voters().awaited()).hasSize(1);
     }
@@ -187,7 +158,7 @@ class PairControllerTest {
         assertThat(silenceUntilItCloses()).isPresent();
         assertThat(step(closed())).anyMatch(PairEffect.Shoot.class::isInstance);
         assertThat(ForcedQuorum.of(sight(), N1))
-                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, VOTERS.subList(1, 2), Optional.empty()));
+                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, Story.PAIR.subList(1, 2), Optional.empty()));
     }
 
     /** Going on alone would declare it off too. */
@@ -215,7 +186,7 @@ class PairControllerTest {
         silence = Duration.ofSeconds(2);
 
         assertThat(ForcedQuorum.of(sight(), N1))
-                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, VOTERS.subList(1, 2), Optional.empty()));
+                .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, Story.PAIR.subList(1, 2), Optional.empty()));
     }
 
     @Test
@@ -256,39 +227,5 @@ class PairControllerTest {
         assertThat(step(closed())).noneMatch(PairEffect.GoAlone.class::isInstance);
         assertThat(step(new PairEvent.Opened())).filteredOn(PairEffect.Answer.class::isInstance)
                 .singleElement().asString().contains("cannot be written");
-    }
-
-    /** Lets up to a minute of silence pass. */
-    private Optional<Duration> silenceUntilItCloses() {
-        for (int look = 0; look < 600; look++) {
-            now += LOOK.toNanos();
-            silence = silence.plus(LOOK);
-            if (step(new PairEvent.Looked()).contains(new PairEffect.Close())) {
-                return Optional.of(silence);
-            }
-        }
-        return Optional.empty();
-    }
-
-    private PairEvent closed(Command... unapplied) {
-        var later = new TreeMap<Long, Command>();
-        for (var command : unapplied) {
-            later.put(story.state().position().index() + later.size() + 1, command);
-        }
-        return new PairEvent.Closed(later, Set.of(N1, N2), 1);
-    }
-
-    private List<PairEffect> step(PairEvent event) {
-        var step = PairController.step(state, event, sight(), Story.NOON, now);
-        state = step.state();
-        return step.effects();
-    }
-
-    private Sight sight() {
-        return new Sight(story.state(), VOTERS,
-                new MembershipView(new TreeMap<>(Map.of(N2, silence)), new TreeMap<>(), silence, true)
-                        .withLogFault(logFault),
-                silence.isZero(), new Leadership.Follows(N2, 1), Set.of(N1, N2), attributes,
-                new Sight.Own(hasJoined, isLeaving));
     }
 }

@@ -1,5 +1,7 @@
 package org.quorate.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.AgentName;
@@ -43,6 +48,10 @@ public final class Story {
             "crm");
     public static final Traits TRAITS = new Traits(Kind.NODE, Isolation.GUARDIAN, 1);
     public static final Traits UPGRADED = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST);
+    public static final Traits WATCHED = new Traits(Kind.NODE, Isolation.WATCHDOG, FeatureLevel.NEWEST,
+            Boot.UNKNOWN, Duration.ofSeconds(2));
+    public static final List<Voter> PAIR = Stream.of("n1", "n2")
+            .map(name -> new Voter(n(name), Kind.NODE, 1, name + ":1", List.of(name + ":2"))).toList();
     public static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Reason REASON = Reason.of(Reason.Kind.NOT_RUNNING);
 
@@ -73,6 +82,40 @@ public final class Story {
         var story = ofUpgraded(count);
         story.apply(new Command.TurnOnGraces(NOON));
         return story;
+    }
+
+    /** Two members with graces, under the rules of a pair. */
+    public static Story ofPair() {
+        var story = withGraces(2);
+        story.apply(new Command.FormPair(PAIR, NOON));
+        return story;
+    }
+
+    /** Commits statements of the crm language. */
+    public Story crm(String... lines) {
+        var parsed = CrmLanguage.parse(String.join("\n", lines), AgentKnowledge.NONE);
+        assertThat(parsed.problems()).isEmpty();
+        assertThat(apply(edit(parsed.edits().toArray(ConfigurationEdit[]::new))))
+                .isInstanceOf(Outcome.Accepted.class);
+        return this;
+    }
+
+    /** Sets a transient attribute. */
+    public void set(String node, String name, String value) {
+        apply(new Command.SetAttributes("set" + keys++, n(node), new TreeMap<>(Map.of(name, value)), NOON));
+    }
+
+    /** Adopts a transition of one action, and commits its result. */
+    public Story ran(Work work, int exit) {
+        assertThat(adopt(fresh(work))).isInstanceOf(Outcome.Accepted.class);
+        ended(1, exit);
+        return this;
+    }
+
+    /** The node's last entry among the possible owners. */
+    public PossibleOwner owner(String id, String node) {
+        return resource(id).owners().reversed().stream().filter(owner -> owner.node().equals(n(node)))
+                .findFirst().orElseThrow();
     }
 
     public ClusterState state() {
@@ -247,6 +290,10 @@ public final class Story {
 
     public static Work.Run promote(String node, long incarnation, String resource) {
         return run(node, incarnation, resource, Task.PROMOTE, Duration.ZERO);
+    }
+
+    public static Work.Run demote(String node, long incarnation, String resource) {
+        return run(node, incarnation, resource, Task.DEMOTE, Duration.ZERO);
     }
 
     public static Work.Run probe(String node, long incarnation, String resource) {
