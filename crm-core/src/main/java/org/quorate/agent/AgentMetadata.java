@@ -83,6 +83,14 @@ public record AgentMetadata(AgentName name, String version, String shortText, St
         ON_TARGET
     }
 
+    /** Adds those of these actions that the agent does not list itself. */
+    public AgentMetadata withActions(List<Action> more) {
+        var listed = actions.stream().map(Action::name).toList();
+        return new AgentMetadata(name, version, shortText, longText, parameters,
+                Stream.concat(actions.stream(),
+                        more.stream().filter(action -> !listed.contains(action.name()))).toList());
+    }
+
     public Optional<Parameter> parameter(String wanted) {
         return parameters.stream().filter(parameter -> parameter.name().equals(wanted)).findFirst();
     }

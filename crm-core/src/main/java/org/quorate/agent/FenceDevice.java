@@ -9,13 +9,14 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.model.AgentName;
 
 /**
  * A configured fence device: a resource of class stonith. Pacemaker's {@code pcmk_*} parameters say which
  * nodes it can fence and what it calls them (pacemaker-fenced(7)). Node names are case-insensitive, as in
  * Pacemaker.
  *
- * @param agent the fence agent's file name, such as {@code fence_ipmilan}
+ * @param agent such as {@code fence_ipmilan}, or the plugin {@code external/ipmi}
  */
 public record FenceDevice(String id, String agent, SortedMap<String, String> parameters) {
 
@@ -26,7 +27,7 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
 
     public FenceDevice {
         parameters = Collections.unmodifiableSortedMap(withActions(parameters));
-        if (agent.isEmpty() || agent.contains("/") || agent.startsWith(".")) {
+        if (AgentName.parse("stonith:" + agent).isEmpty()) {
             throw new IllegalArgumentException("not a fence agent: '" + agent + "'");
         }
     }
@@ -122,6 +123,14 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         hosts.addAll(hostMap().keySet());
         parameter("pcmk_host_list").ifPresent(list -> hosts.addAll(words(list, "[\\s,;]+")));
         return Collections.unmodifiableSortedSet(hosts);
+    }
+
+    /**
+     * Whether the answer to {@code list} has the node. A line has a name, and often an alias: {@code
+     * 3,web-1}.
+     */
+    public boolean isListedIn(String answer, String node) {
+        return words(answer, "[\\s,;]+|\\\\n").stream().anyMatch(alias(node)::equalsIgnoreCase);
     }
 
     /** The device's name for a node: from {@code pcmk_host_map}, else the node's own. */

@@ -22,8 +22,7 @@ public final class FenceRequest {
      * @param metadata tells whether the agent names its target {@code plug} or {@code port}
      */
     public static String lines(FenceCall call, AgentMetadata metadata) {
-        var keys = new TreeMap<String, String>();
-        configured(call.device(), keys);
+        var keys = configured(call.device());
         keys.put("action", actionWord(call));
         if (!call.target().isEmpty()) {
             keys.put("nodename", call.target());
@@ -39,7 +38,7 @@ public final class FenceRequest {
     }
 
     /** The action to send. {@code pcmk_reboot_action=off} and similar parameters override it. */
-    private static String actionWord(FenceCall call) {
+    static String actionWord(FenceCall call) {
         var word = call.action().word();
         return call.device().parameter("pcmk_" + word.replace('-', '_') + "_action").orElse(word);
     }
@@ -55,7 +54,9 @@ public final class FenceRequest {
         return metadata.parameter("port").map(AgentMetadata.Parameter::name);
     }
 
-    private static void configured(FenceDevice device, SortedMap<String, String> keys) {
+    /** The parameters that are meant for the agent. */
+    static SortedMap<String, String> configured(FenceDevice device) {
+        var keys = new TreeMap<String, String>();
         device.parameters().forEach((name, value) -> {
             boolean ours = name.startsWith("pcmk_") || name.startsWith("CRM_meta_") || switch (name) {
                 case "crm_feature_set", "action", "provides", "stonith-timeout" -> true;
@@ -65,5 +66,6 @@ public final class FenceRequest {
                 keys.put(name, value);
             }
         });
+        return keys;
     }
 }

@@ -61,6 +61,11 @@ public record AgentName(String standard, String provider, String type) implement
         return new AgentName("ocf", provider, type);
     }
 
+    /** Whether it is one of cluster-glue's fencing scripts. */
+    public boolean isExternalPlugin() {
+        return type.startsWith(EXTERNAL);
+    }
+
     public boolean isOcf() {
         return standard.equals("ocf");
     }

@@ -42,7 +42,8 @@ class FencingProofTest {
     @ValueSource(strings = {"fence_sbd", "fence_heuristics_ping", "fence_crosslink",
             "fence_rcd_serial", "fence_compute", "fence_evacuate",
             "fence_ipmilan params pcmk_reboot_action=diag", "fence_ipmilan params pcmk_off_action=monitor",
-            "fence_redfish params action=DIAG"})
+            "fence_redfish params action=DIAG", "external/ssh", "external/sbd", "null", "suicide",
+            "external/vmware", "external/libvirt params reset_method=reboot"})
     void aDeviceThatMaySucceedWhileItsTargetRunsFreesNothing(String device) {
         var state = lostOwnerWith("primitive asks stonith:" + device);
 

@@ -9,6 +9,7 @@ import org.quorate.agent.FenceCall;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.agent.FenceRequest;
+import org.quorate.agent.GlueConvention;
 import org.quorate.executor.folders.AgentOutput;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentLauncher.Ended;
@@ -80,8 +81,6 @@ public final class FenceAttempts {
     }
 
     private FenceOutcome attempt(FenceCall call, AgentMetadata metadata, AgentRun run) {
-        var file = launcher.files().path(metadata.name()).orElseThrow();
-        var input = FenceRequest.lines(call, metadata) + corosyncStandIn(call.device(), metadata);
         var allowed = FenceTimes.timeout(call);
         long deadline = System.nanoTime() + allowed.toNanos();
         int retries = FenceTimes.retries(call, DEFAULT_RETRIES, MOST_RETRIES);
@@ -91,7 +90,9 @@ public final class FenceAttempts {
             if (left.toMillis() < 1 || (attempt > 0 && left.toMillis() < allowed.toMillis() * LEAST_LEFT)) {
                 break;
             }
-            outcome = outcome(call, launcher.fence(file, input, left, run), left);
+            outcome = launcher.files().isGluePlugin(metadata.name())
+                    ? runPlugin(call, left, run)
+                    : runAgent(call, metadata, left, run);
             if (!(outcome instanceof FenceOutcome.Failed)) {
                 break;
             }
@@ -100,6 +101,28 @@ public final class FenceAttempts {
                     words(outcome));
         }
         return run.isCancelled() ? CANCELLED : outcome;
+    }
+
+    private FenceOutcome runAgent(FenceCall call, AgentMetadata metadata, Duration limit, AgentRun run) {
+        var file = launcher.files().path(metadata.name()).orElseThrow();
+        var input = FenceRequest.lines(call, metadata) + corosyncStandIn(call.device(), metadata);
+        return outcome(call, launcher.fence(file, input, limit, run), limit);
+    }
+
+    /**
+     * A plugin has no status of a node, so its list answers. The status of the device would not do: it
+     * succeeds for any name, and a plugin for one machine resets that machine whatever the target is.
+     */
+    private FenceOutcome runPlugin(FenceCall call, Duration limit, AgentRun run) {
+        if (call.action() != FenceAction.STATUS) {
+            return outcome(call,
+                    launcher.glue(GlueConvention.arguments(call), GlueConvention.variables(call), limit, run),
+                    limit);
+        }
+        var list = runPlugin(new FenceCall(call.device(), FenceAction.LIST, "", limit), limit, run);
+        return list instanceof FenceOutcome.Done(var hosts) && !call.device().isListedIn(hosts, call.target())
+                ? new FenceOutcome.Failed("the plugin does not list " + call.target(), "")
+                : list;
     }
 
     /** Without a {@code key}, fence_scsi makes one from Corosync's names and numbers. */

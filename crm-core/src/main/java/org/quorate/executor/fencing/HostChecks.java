@@ -1,11 +1,8 @@
 package org.quorate.executor.fencing;
 
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.FenceAction;
@@ -21,7 +18,7 @@ final class HostChecks {
     /** How long a device's host list is cached. */
     private static final Duration FRESH = Duration.ofSeconds(60);
 
-    private record Listed(FenceDevice by, Set<String> hosts, long atNanos) {}
+    private record Listed(FenceDevice by, String answer, long atNanos) {}
 
     private final FenceAttempts attempts;
     private final Map<String, Listed> lists = new ConcurrentHashMap<>();
@@ -62,13 +59,13 @@ final class HostChecks {
         if (known == null || System.nanoTime() - known.atNanos() > FRESH.toNanos()) {
             if (attempts.run(as(FenceAction.LIST, call), metadata,
                     run) instanceof FenceOutcome.Done(var out)) {
-                known = new Listed(call.device(), hosts(out), System.nanoTime());
+                known = new Listed(call.device(), out, System.nanoTime());
                 lists.put(call.device().id(), known);
             }
         }
         return known == null
                 ? call.device().configuredCheck().isEmpty() && hasStatus(call, metadata, run)
-                : known.hosts().contains(call.device().alias(call.target()));
+                : call.device().isListedIn(known.answer(), call.target());
     }
 
     /** Whether the device reports the node as on or off. Either answer shows that it knows the node. */
@@ -82,14 +79,5 @@ final class HostChecks {
     private static FenceCall as(FenceAction action, FenceCall call) {
         return new FenceCall(call.device(), action, action == FenceAction.LIST ? "" : call.target(),
                 call.timeout());
-    }
-
-    /**
-     * Parses one node per line: its name at the device, often followed by an alias, as in {@code 3,web-1}.
-     */
-    private static Set<String> hosts(String output) {
-        var hosts = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        Arrays.stream(output.split("[\\s,;]+|\\\\n")).filter(word -> !word.isEmpty()).forEach(hosts::add);
-        return hosts;
     }
 }

@@ -43,9 +43,19 @@ public final class AgentFiles {
             case "service" -> Optional.of(initScripts().resolve(name.type())).filter(Files::exists);
             case "heartbeat" -> Optional.of(heartbeatScript(name.type()));
             case "nagios" -> Optional.of(settings.folders().plugins().resolve(name.type()));
-            case "stonith" -> Optional.of(settings.folders().fenceAgents().resolve(name.type()));
+            case "stonith" -> glue().file(name.type())
+                    .or(() -> Optional.of(settings.folders().fenceAgents().resolve(name.type())));
             default -> Optional.empty();
         };
+    }
+
+    /** Whether it is an installed fencing plugin of cluster-glue. */
+    public boolean isGluePlugin(AgentName name) {
+        return name.standard().equals("stonith") && glue().file(name.type()).isPresent();
+    }
+
+    GluePlugins glue() {
+        return new GluePlugins(settings.folders().fenceAgents());
     }
 
     /** Whether systemd runs it. For class service, an init script takes precedence. */
@@ -107,6 +117,7 @@ public final class AgentFiles {
                         "systemd:" + file.substring(0, file.length() - SERVICE.length())));
         executables(settings.folders().fenceAgents(), "fence_*")
                 .forEach(type -> addName(found, "stonith:" + type));
+        glue().types().forEach(type -> addName(found, "stonith:" + type));
         return Collections.unmodifiableSortedSet(found);
     }
 
@@ -123,11 +134,11 @@ public final class AgentFiles {
         return names(folder, "*", Files::isDirectory);
     }
 
-    private static NavigableSet<String> executables(Path folder, String pattern) {
+    static NavigableSet<String> executables(Path folder, String pattern) {
         return names(folder, pattern, file -> Files.isRegularFile(file) && Files.isExecutable(file));
     }
 
-    private static NavigableSet<String> names(Path folder, String pattern,
+    static NavigableSet<String> names(Path folder, String pattern,
             DirectoryStream.Filter<Path> filter) {
         var names = new TreeSet<String>();
         try (var files = Files.newDirectoryStream(folder, pattern)) {

@@ -219,6 +219,15 @@ public final class AgentLauncher {
         return launch(spawn, timeout, run, AgentOutput.LONGEST);
     }
 
+    /** Runs cluster-glue's command {@code stonith}. */
+    public Ended glue(List<String> arguments, Map<String, String> variables, Duration timeout, AgentRun run) {
+        var command = new ArrayList<>(List.of(files.glue().command().toString()));
+        command.addAll(arguments);
+        var all = environment.common();
+        all.putAll(variables);
+        return launch(new AgentProcess.Spawn(command, all, ""), timeout, run, AgentOutput.LONGEST);
+    }
+
     private Path record() {
         return settings.operations()
                 .resolve(ProcessHandle.current().pid() + "-" + Long.toHexString(number.incrementAndGet()));

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
+import org.quorate.agent.GlueConvention;
 import org.quorate.executor.launch.AgentLauncher.Ended;
 import org.quorate.executor.launch.AgentProcess.End;
 import org.quorate.model.AgentName;
@@ -75,7 +76,8 @@ public final class InstalledAgents implements AgentCatalog {
                     : new Lookup.Unreadable(absent(name));
         }
         var file = launcher.files().path(name).orElseThrow();
-        if (!Files.isRegularFile(file) || !Files.isExecutable(file)) {
+        if (!Files.isRegularFile(file)
+                || !(Files.isExecutable(file) || launcher.files().isGluePlugin(name))) {
             return new Lookup.Unknown(absent(name));
         }
         try {
@@ -119,12 +121,21 @@ public final class InstalledAgents implements AgentCatalog {
                         ? new Lookup.Found(NagiosConvention.metadata(name, out))
                         : new Lookup.Unreadable(name + ": it does not answer --help");
             }
-            return parse(name, name.isOcf()
-                    ? launcher.metadata(name, file, TIMEOUT)
-                    : launcher.fence(file, "action=metadata\n", TIMEOUT, new AgentRun()));
+            return name.isOcf() ? parse(name, launcher.metadata(name, file, TIMEOUT)) : askDevice(name, file);
         } finally {
             permits.release();
         }
+    }
+
+    private Lookup askDevice(AgentName name, Path file) {
+        boolean isPlugin = launcher.files().isGluePlugin(name);
+        var answer = parse(name, isPlugin
+                ? launcher.glue(GlueConvention.metadataArguments(name.type()), Map.of(), TIMEOUT,
+                        new AgentRun())
+                : launcher.fence(file, "action=metadata\n", TIMEOUT, new AgentRun()));
+        return isPlugin && answer instanceof Lookup.Found(var metadata)
+                ? new Lookup.Found(GlueConvention.completed(metadata))
+                : answer;
     }
 
     private static Lookup parse(AgentName name, Ended ended) {

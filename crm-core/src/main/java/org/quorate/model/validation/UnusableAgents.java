@@ -48,6 +48,10 @@ public final class UnusableAgents {
                 && installed.stream().noneMatch(agent -> agent.provider().equals("heartbeat"))) {
             return "; install the package resource-agents";
         }
+        if (refusal(missing).isEmpty() && missing.isExternalPlugin()
+                && installed.stream().noneMatch(AgentName::isExternalPlugin)) {
+            return "; install the package cluster-glue";
+        }
         return refusal(missing).map(why -> "; " + why).orElseGet(() -> Suggestion.hint(missing.toString(),
                 installed.stream()
                         .filter(agent -> refusal(agent).isEmpty() && FencingProof.doubt(agent).isEmpty())
