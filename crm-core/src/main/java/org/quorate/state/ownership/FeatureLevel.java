@@ -47,8 +47,11 @@ public final class FeatureLevel {
     public static final int ALLOWANCES = 12;
     /** Links that change, and alerts of incidents. */
     public static final int LINKS = 13;
+    /** Fence devices such as {@code external/ipmi}, on whose names earlier versions fail. */
+    public static final int GLUE_PLUGINS = 14;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = LINKS;
+    public static final int NEWEST = GLUE_PLUGINS;
 
     private FeatureLevel() {}
 
@@ -77,6 +80,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (of(state) >= GLUE_PLUGINS && hasPlugin(state.configuration())) {
+            return GLUE_PLUGINS;
+        }
         if (Allowances.areInUse(state)) {
             return ALLOWANCES;
         }
@@ -86,11 +92,20 @@ public final class FeatureLevel {
         if (state.voters().isBeyondGraces()) {
             return PAIRS;
         }
-        return state.hasGraces() ? GRACES : neededFor(state.configuration());
+        return state.hasGraces() ? GRACES : neededForResources(state.configuration());
     }
 
     /** The level that a configuration requires of every node. */
     public static int neededFor(Configuration configuration) {
+        return hasPlugin(configuration) ? GLUE_PLUGINS : neededForResources(configuration);
+    }
+
+    private static boolean hasPlugin(Configuration configuration) {
+        return configuration.primitives().stream()
+                .anyMatch(primitive -> primitive.agent().isExternalPlugin());
+    }
+
+    private static int neededForResources(Configuration configuration) {
         if (Instances.areAnyPromoted(configuration)) {
             return PROMOTED_INSTANCES;
         }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.quorate.state.Story;
 
 class FeatureLevelTest {
 
@@ -18,5 +19,14 @@ class FeatureLevelTest {
 
         assertThat(rows)
                 .containsExactlyElementsOf(IntStream.rangeClosed(1, FeatureLevel.NEWEST).boxed().toList());
+    }
+
+    @Test
+    void aPluginKeepsOutTheVersionsThatFailOnItsName() {
+        var story = Story.ofPair().crm("primitive ipmi stonith:external/ipmi");
+
+        assertThat(FeatureLevel.neededFor(story.state().configuration()))
+                .isEqualTo(FeatureLevel.GLUE_PLUGINS);
+        assertThat(FeatureLevel.inUse(story.state())).isEqualTo(FeatureLevel.GLUE_PLUGINS);
     }
 }
