@@ -14,7 +14,14 @@ public final class FabricFencing {
 
     public static boolean isUsed(Configuration configuration, EffectiveAttributes attributes) {
         return configuration.primitives().stream().filter(Primitive::isFenceDevice)
-                .anyMatch(device -> AGENTS.contains(device.agent().type())
-                        || "unfencing".equals(attributes.meta(device).get("provides")));
+                .anyMatch(device -> isDoneBy(device, attributes));
+    }
+
+    public static boolean isDoneBy(Primitive device, EffectiveAttributes attributes) {
+        return isAgent(device.agent().type()) || "unfencing".equals(attributes.meta(device).get("provides"));
+    }
+
+    public static boolean isAgent(String type) {
+        return AGENTS.contains(type);
     }
 }

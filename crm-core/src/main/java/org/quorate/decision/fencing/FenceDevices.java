@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceDevice.Cover;
 import org.quorate.membership.NodeName;
@@ -14,6 +15,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.rules.EffectiveAttributes;
+import org.quorate.rules.FabricFencing;
 import org.quorate.rules.NodeFacts;
 import org.quorate.rules.Rules;
 
@@ -40,6 +42,34 @@ final class FenceDevices {
      */
     List<FenceMethod> against(NodeName target) {
         return configured(target).stream().filter(means -> prove(configuration, means.devices())).toList();
+    }
+
+    /** Those of the ways to fence the node that no location forbids the other node to use. */
+    List<FenceMethod> usable(NodeName target, NodeFacts by) {
+        return against(target).stream()
+                .filter(method -> method.devices().stream().noneMatch(id -> isBanned(id, by))).toList();
+    }
+
+    /** The devices with their parameters on the node that runs them. */
+    List<FenceDevice> of(FenceMethod method, NodeFacts by) {
+        return primitives(method).map(primitive -> device(primitive, by)).toList();
+    }
+
+    /**
+     * Whether success proves that the target's boot has ended, and not only its access to a disk or network.
+     */
+    boolean cutsPower(FenceMethod method) {
+        return primitives(method).anyMatch(device -> FencingProof.isGivenBy(device)
+                && !FabricFencing.isDoneBy(device, attributes)
+                && device.params().stream().noneMatch(set -> set.values().containsKey(PROVIDES)));
+    }
+
+    static boolean isFabric(FenceDevice device) {
+        return FabricFencing.isAgent(device.agent()) || device.parameter(PROVIDES).isPresent();
+    }
+
+    private Stream<Primitive> primitives(FenceMethod method) {
+        return method.devices().stream().flatMap(id -> configuration.primitive(id).stream());
     }
 
     /** Whether the success of all these devices proves that their target is off. One proof is enough. */

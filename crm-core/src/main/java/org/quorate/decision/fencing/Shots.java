@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.agent.FenceAction;
@@ -18,7 +19,6 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
-import org.quorate.rules.FabricFencing;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
@@ -36,11 +36,15 @@ public final class Shots {
     private static final Duration SECOND_WAITS = Duration.ofSeconds(15);
     private static final String DELAY = "priority-fencing-delay";
 
+    /** The plugins whose {@code off} fails, or may only begin a shutdown and is not confirmed. */
+    private static final Set<String> RESETTING = Set.of("external/ipmi", "external/drac5",
+            "external/hetzner");
+
     private Shots() {}
 
     /**
-     * One attempt to turn the peer off. Only {@code off} is confirmed by every device: a reboot may answer
-     * before the power is cut.
+     * One attempt to turn the peer off. It is an {@code off} wherever the device confirms that, because a
+     * reboot may answer before the power is cut.
      *
      * @param name the device, or the topology level
      * @param on what turns the peer on again, unless it is to stay off
@@ -56,16 +60,18 @@ public final class Shots {
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             return Optional.of("fencing-enabled is false");
         }
-        if (FabricFencing.isUsed(configuration, attributes)) {
-            return Optional.of("a fence device that leaves its target running does not count");
-        }
         var devices = new FenceDevices(configuration, attributes, now);
         if (devices.lacksOnlyProof(target)) {
             return Optional.of("no fence device can prove that " + target + " is off");
         }
-        return devices.against(target).isEmpty()
-                ? Optional.of("no fence device covers " + target)
-                : Optional.empty();
+        var ways = devices.against(target);
+        if (ways.isEmpty()) {
+            return Optional.of("no fence device covers " + target);
+        }
+        return ways.stream().anyMatch(devices::cutsPower)
+                ? Optional.empty()
+                : Optional.of("the fence devices of " + target
+                        + " cut it off but leave it running, which is not enough in a pair");
     }
 
     /** The ways in which this node can turn its peer off, in the order in which they are tried. */
@@ -76,19 +82,24 @@ public final class Shots {
         }
         var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now);
         var facts = FenceOrders.facts(state, self);
+        return devices.usable(peer, facts).stream().filter(devices::cutsPower)
+                .map(method -> shot(configuration, method.name(), devices.of(method, facts), peer)).toList();
+    }
+
+    /** A fabric device in the same level gives no access back: the peer asks for that after its reboot. */
+    private static Shot shot(Configuration configuration, ResourceId name, List<FenceDevice> devices,
+            NodeName peer) {
         var timeout = ClusterOptions.of(configuration).fencing().timeout();
-        boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off");
-        return devices.against(peer).stream()
-                .filter(method -> method.devices().stream().noneMatch(id -> devices.isBanned(id, facts)))
-                .map(method -> {
-                    var all = method.devices().stream().flatMap(id -> configuration.primitive(id).stream())
-                            .map(primitive -> devices.device(primitive, facts)).toList();
-                    var on = new FenceOrder(all, FenceAction.ON, peer.value(), timeout, Duration.ZERO);
-                    return new Shot(method.name(),
-                            new FenceOrder(all, FenceAction.OFF, peer.value(), timeout, Duration.ZERO),
-                            Optional.of(on)
-                                    .filter(_ -> !staysOff && all.stream().noneMatch(Shots::leavesOff)));
-                }).toList();
+        var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
+        boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
+                || switches.isEmpty() || switches.stream().anyMatch(Shots::leavesOff);
+        boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
+        var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, peer.value(),
+                timeout, Duration.ZERO);
+        return new Shot(name, off, staysOff || resets
+                ? Optional.empty()
+                : Optional
+                        .of(new FenceOrder(switches, FenceAction.ON, peer.value(), timeout, Duration.ZERO)));
     }
 
     private static boolean leavesOff(FenceDevice device) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
@@ -84,7 +85,9 @@ class ShotsTest {
     @ValueSource(strings = {"location not fencer -inf: n1", "location not fencer rule -inf: reach eq none",
             "primitive fencer stonith:fence_lab meta target-role=Stopped",
             "primitive fencer stonith:fence_lab params pcmk_host_list=n1",
-            "primitive disk stonith:fence_scsi meta provides=unfencing"})
+            "primitive fencer stonith:fence_lab meta provides=unfencing",
+            "primitive fencer stonith:fence_lab params provides=unfencing",
+            "primitive fencer stonith:fence_scsi"})
     void thereIsNoShotWith(String statement) {
         story.set("n1", "reach", "none");
         assertThat(shots()).hasSize(1);
@@ -121,5 +124,37 @@ class ShotsTest {
 
         assertThat(FencePlan.devices(story.state().configuration(), shots().getLast().name(), n("n2")))
                 .containsExactly(r("other"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"n1: disk|fencer", "n2: disk fencer|fencer",
+            "n2: disk,fencer|disk fencer"})
+    void aSwitchBesideFabricFencingIsUsedAndOnlyItIsTurnedOnAgain(String levels, String turnedOff) {
+        story.crm("primitive disk stonith:fence_scsi params pcmk_reboot_action=off meta provides=unfencing",
+                "fencing_topology " + levels);
+
+        assertThat(shots()).flatMap(shot -> shot.off().devices()).extracting(FenceDevice::id)
+                .containsExactly(turnedOff.split(" ", -1));
+        assertThat(shots().getFirst().on().orElseThrow().devices()).extracting(FenceDevice::id)
+                .containsExactly("fencer");
+    }
+
+    @Test
+    void fabricFencingDoesNotBecomeEnoughBesideAHeuristic() {
+        story.crm("primitive disk stonith:fence_scsi", "primitive ping stonith:fence_heuristics_ping",
+                "fencing_topology n2: ping,disk");
+
+        assertThat(Shots.obstacle(story.state().configuration(), n("n2"), NOON).orElseThrow())
+                .contains("leave it running");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"external/ipmi, REBOOT, false", "external/libvirt, OFF, true",
+            "external/ipmi params pcmk_reboot_action=off, OFF, false"})
+    void aPluginWithoutAGoodOffResets(String device, FenceAction action, boolean isTurnedOn) {
+        story.crm("primitive fencer stonith:" + device);
+
+        assertThat(shots().getFirst().off().action()).isEqualTo(action);
+        assertThat(shots().getFirst().on().isPresent()).isEqualTo(isTurnedOn);
     }
 }
