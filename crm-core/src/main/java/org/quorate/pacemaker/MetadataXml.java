@@ -19,11 +19,17 @@ import org.quorate.pacemaker.ToolOptions.Given;
 /** Writes metadata in the form of OCF 1.0: an agent's, or the options that Pacemaker's daemons list. */
 final class MetadataXml {
 
+    /** The cluster runs these for a fence agent, and pcs refuses an operation that is not listed. */
+    private static final List<AgentMetadata.Action> OF_EVERY_DEVICE = Stream.of("stop", "start")
+            .map(name -> new AgentMetadata.Action(name, Duration.ofSeconds(20), Duration.ZERO, 0, ""))
+            .toList();
+
     private MetadataXml() {}
 
     static ToolStep ofAgent(AgentName name, AgentCatalog agents) {
         return switch (agents.metadata(name)) {
-            case Lookup.Found(var metadata) -> says(metadata);
+            case Lookup.Found(var metadata) ->
+                says(name.standard().equals("stonith") ? metadata.withActions(OF_EVERY_DEVICE) : metadata);
             case Lookup.Unknown(var why) -> throw new Refused(CrmExit.NO_SUCH, why);
             case Lookup.Unreadable(var why) -> throw new Refused(CrmExit.ERROR, why);
         };
