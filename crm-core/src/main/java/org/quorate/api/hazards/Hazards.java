@@ -3,6 +3,7 @@ package org.quorate.api.hazards;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.model.Claim;
@@ -29,6 +30,13 @@ public final class Hazards {
 
     static final String FORCE = "; or take the risk with: crm --force configure ...";
 
+    /**
+     * The agents of servers that replicate by themselves, so that nothing of them outlives their processes.
+     */
+    private static final Set<String> REPLICATING = Set.of("redis", "pgsql", "pgsqlms", "mysql", "mariadb",
+            "ag");
+    private static final String OWN_DISKS = "; or set isolation=kill, if each replica has a disk of its own";
+
     private final ClusterState state;
     private final Configuration configuration;
     private final EffectiveAttributes attributes;
@@ -42,7 +50,7 @@ public final class Hazards {
     /** The resources that write to shared data. They are accepted only with force. */
     public static List<Problem> grave(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
-        var unguarded = hazards.hasDevice(Primitive::isFenceDevice)
+        var unguarded = hazards.acceptsPromotions()
                 ? List.<Problem>of()
                 : hazards.of(Claim.PROMOTE, FORCE);
         return Stream.concat(unguarded.stream(), hazards.missingWatchdog(FORCE).stream()).toList();
@@ -60,12 +68,12 @@ public final class Hazards {
 
     /**
      * The other resources. They stay down until an operator confirms that the node is off. Shared data is
-     * among them if its device proves nothing, because earlier releases accept such a configuration.
+     * among them where it is accepted without force.
      */
     public static List<Problem> others(ClusterState state, Configuration configuration) {
         var hazards = new Hazards(state, configuration);
         var started = hazards.of(Claim.START, "; or set isolation=kill, if killing its processes is enough");
-        var promoted = hazards.hasDevice(Primitive::isFenceDevice)
+        var promoted = hazards.acceptsPromotions()
                 ? hazards.of(Claim.PROMOTE, "")
                 : List.<Problem>of();
         return Stream.concat(started.stream(), promoted.stream()).toList();
@@ -81,8 +89,17 @@ public final class Hazards {
                         + primitive.agent()
                         + " has stopped on a lost node before another takes over: configure "
                         + "a fence device (crm configure primitive ID stonith:AGENT ...), "
-                        + "or set 'watchdog = auto' in quorated.conf on every node" + andElse))
+                        + "or set 'watchdog = auto' in quorated.conf on every node"
+                        + (claim == Claim.PROMOTE && REPLICATING.contains(primitive.agent().type())
+                                ? OWN_DISKS
+                                : "")
+                        + andElse))
                 .toList();
+    }
+
+    /** Whoever turns fencing off has taken the risk. Earlier releases accept a device that proves nothing. */
+    private boolean acceptsPromotions() {
+        return !OptionCatalog.isOn(configuration, "fencing-enabled") || hasDevice(Primitive::isFenceDevice);
     }
 
     private boolean hasDevice(Predicate<Primitive> which) {

@@ -81,4 +81,24 @@ class UnfitAgentsTest {
 
         assertThat(commit(dlm, dlm + " meta target-role=Stopped").problems()).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"heartbeat:redis, true", "heartbeat:pgsql, true", "mssql:ag, true", "linbit:drbd, false"})
+    void aReplicaWithoutADeviceIsRefusedWithTheWayOutThatFitsIt(String agent, boolean isKillingEnough) {
+        var refusal = commit("", "primitive db ocf:" + agent + "\nclone dbs db meta promotable=true")
+                .problems().toString();
+
+        assertThat(refusal).contains("nothing makes sure");
+        assertThat(refusal.contains("isolation=kill")).isEqualTo(isKillingEnough);
+    }
+
+    @Test
+    void aReplicaIsAcceptedWithAWarningOnceFencingIsTurnedOff() {
+        var off = "property stonith-enabled=false\n";
+
+        var findings = commit(off, off + "primitive db ocf:linbit:drbd\nclone dbs db meta promotable=true");
+
+        assertThat(findings.problems()).allMatch(problem -> problem.message().contains("there is no agent"));
+        assertThat(findings.warnings()).asString().contains("primitive db: nothing makes sure");
+    }
 }
