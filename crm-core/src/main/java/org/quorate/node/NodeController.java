@@ -116,6 +116,7 @@ public final class NodeController {
                     step.state = step.state.withActions(step.state.actions().clear(action));
                 }
             }
+            case NodeEvent.FoundOff(var asked) -> PowerChecks.foundOff(step, asked);
             case NodeEvent.Answered answered -> LogSubmissions.answered(step, answered);
             case NodeEvent.NotAnswered unanswered -> LogSubmissions.notAnswered(step, unanswered);
             case NodeEvent.Isolated isolated -> HoldUpdates.isolated(step, isolated);
@@ -145,6 +146,7 @@ public final class NodeController {
         Reports.settle(step);
         Monitors.dropUnwanted(step);
         Reunion.announce(step, before);
+        PowerChecks.ask(step, before);
     }
 
     /** The lease length in this node's state. The membership layer may briefly use another. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.quorate.agent.AgentCall;
+import org.quorate.agent.FenceOrder;
 import org.quorate.decision.StopgapPlan;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.TakeoverQuestion;
@@ -25,6 +26,14 @@ public sealed interface NodeEffect {
 
     /** Ask the fence device; answer with {@link NodeEvent.ActionEnded}. */
     record RunFence(ActionId action, Work.Fence fence) implements NodeEffect {}
+
+    /**
+     * Ask the fence devices for a lost node's power; answer with {@link NodeEvent.FoundOff} only if it is
+     * off.
+     *
+     * @param since the log index of its loss
+     */
+    record AskPower(FenceOrder question, long since) implements NodeEffect {}
 
     /** Repeat the monitor; answer with {@link NodeEvent.MonitorReported} of this ticket. */
     record StartMonitor(long ticket, AgentCall call, Duration interval) implements NodeEffect {}

@@ -55,6 +55,9 @@ public sealed interface NodeEvent {
     /** The voters confirmed that none of the owners in a takeover question can still be active. */
     record TakeoverCleared(ActionId action, long question) implements NodeEvent {}
 
+    /** The answer to {@link NodeEffect.AskPower}. */
+    record FoundOff(NodeEffect.AskPower asked) implements NodeEvent {}
+
     /** The log answered a command of this node. */
     record Answered(NodeEffect.Submit submitted, Outcome outcome) implements NodeEvent {}
 

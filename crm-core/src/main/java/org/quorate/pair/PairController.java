@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.quorate.decision.fencing.FenceSeries;
+import org.quorate.decision.fencing.PowerQuestions;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.text.Durations;
@@ -38,9 +40,7 @@ public final class PairController {
     /** How long a log may have no leader while the peer is out and is heard: it may be added by half. */
     private static final Duration LEADERLESS = Duration.ofSeconds(3);
     private static final Duration REPORT_EVERY = Duration.ofMillis(500);
-    /** The pause after a failed shot. It doubles with each round through the devices. */
-    private static final Duration AGAIN = Duration.ofSeconds(1);
-    private static final int MOST_DOUBLINGS = 6;
+    private static final Duration PROPOSE_EVERY = Duration.ofSeconds(1);
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
     /** The interval while the node is about to serve by itself. */
     private static final Duration LOOK_CLOSELY = Duration.ofMillis(10);
@@ -55,7 +55,7 @@ public final class PairController {
     private final List<PairEffect> effects = new ArrayList<>();
     private Stage stage;
     private Optional<WholeLog> examined;
-    private int failures;
+    private Attempts attempts;
     private long notBefore;
     private PairState.Reported report;
     private String waiting;
@@ -70,7 +70,7 @@ public final class PairController {
         boolean isSilent = isSilent();
         examined = state.examined().filter(log -> log.applied().position().equals(sight.state().position()))
                 .filter(_ -> isSilent || sight.leadership() instanceof Leadership.NoLeader);
-        failures = isSilent ? state.failures() : 0;
+        attempts = isSilent ? state.attempts() : Attempts.NONE;
         notBefore = state.notBefore();
         report = state.report();
         waiting = isSilent ? state.waiting() : "";
@@ -93,7 +93,7 @@ public final class PairController {
         var step = new PairController(state, sight, wall, now);
         step.take(event);
         step.reportToNode();
-        return new Step(new PairState(step.self, step.stage, step.timers, step.examined, step.failures,
+        return new Step(new PairState(step.self, step.stage, step.timers, step.examined, step.attempts,
                 step.notBefore, step.report, step.waiting), step.effects);
     }
 
@@ -104,6 +104,10 @@ public final class PairController {
     private void take(PairEvent event) {
         switch (event) {
             case PairEvent.Looked() -> look();
+            case PairEvent.FoundOff(var askedAt) -> {
+                attempts = attempts.foundOff(askedAt);
+                look();
+            }
             case PairEvent.ForceAsked(var user) -> force(user);
             case PairEvent.Closed closed -> closed(closed);
             case PairEvent.ShotEnded(var isOff) -> shotEnded(isOff);
@@ -129,13 +133,24 @@ public final class PairController {
         }
         if (sight.leadership() instanceof Leadership.Leads && now >= notBefore
                 && Pairs.areDue(sight.state(), sight.atSetUp())) {
-            notBefore = now + AGAIN.toNanos();
+            notBefore = now + PROPOSE_EVERY.toNanos();
             effects.add(new PairEffect.Propose(new Command.FormPair(sight.atSetUp(), wall)));
         }
-        if (Pairs.isPair(sight.state()) && sight.replicas().size() > 1 && (isSilent() || isLeaderless())
-                && isDue(
-                        Verdict.of(examined.orElseGet(() -> WholeLog.asApplied(sight)), sight, self, wall))) {
-            close(Optional.empty());
+        if (Pairs.isPair(sight.state()) && sight.replicas().size() > 1 && (isSilent() || isLeaderless())) {
+            var verdict = Verdict.of(examined.orElseGet(() -> WholeLog.asApplied(sight)), sight, self, wall);
+            if (isDue(verdict)) {
+                close(Optional.empty());
+            } else if (verdict instanceof Verdict.Shoots shoots) {
+                askPower(shoots);
+            }
+        }
+    }
+
+    private void askPower(Verdict.Shoots shoots) {
+        if (attempts.equals(Attempts.NONE) && timers.observed(now).compareTo(shoots.ifOff()) >= 0) {
+            attempts = attempts.asked(now);
+            PowerQuestions.of(sight.state(), self, shoots.peer(), wall)
+                    .forEach(question -> effects.add(new PairEffect.AskPower(question, now)));
         }
     }
 
@@ -147,7 +162,7 @@ public final class PairController {
     private boolean isDue(Verdict verdict) {
         waiting = switch (verdict) {
             case Verdict.Out() -> "";
-            case Verdict.Shoots(var peer, _, var after) -> failures > 0
+            case Verdict.Shoots(var peer, _, var after, _) -> attempts.failures() > 0
                     ? "the fence device has failed to turn " + peer + " off, and is tried again"
                     : peer + " is fenced after a silence of " + Durations.text(after);
             case Verdict.Waits(var why) -> why;
@@ -156,8 +171,8 @@ public final class PairController {
             case Verdict.Out() -> isLeaderless()
                     || timers.watched(now)
                             .compareTo(timers.hasHadLease() ? sight.timings().lease() : COLD_START) >= 0;
-            case Verdict.Shoots(_, _, var after) ->
-                now >= notBefore && timers.observed(now).compareTo(after) >= 0;
+            case Verdict.Shoots(_, _, var after, var ifOff) ->
+                now >= notBefore && timers.observed(now).compareTo(attempts.isOff() ? ifOff : after) >= 0;
             case Verdict.Waits _ -> false;
         };
     }
@@ -207,11 +222,10 @@ public final class PairController {
         var verdict = Verdict.of(log, sight, self, wall);
         if (verdict instanceof Verdict.Out) {
             goAlone(log, warranted(log, Warrant.OUT, "", closed.epoch()), List.of());
-        } else if (isDue(verdict) && verdict instanceof Verdict.Shoots(var peer, var ways, _)) {
-            var shot = ways.get(failures % ways.size());
+        } else if (isDue(verdict) && verdict instanceof Verdict.Shoots(var peer, var ways, _, _)) {
+            var shot = ways.get(attempts.failures() % ways.size());
             waiting = peer + " is being fenced with " + shot.name();
             stage = new Stage.Shooting(log, shot, closed.epoch());
-            notBefore = now + (AGAIN.toNanos() << Math.min(failures / ways.size(), MOST_DOUBLINGS));
             effects.add(new PairEffect.Say(
                     waiting + ", after a silence of " + timers.watched(now).toMillis() + " ms"));
             effects.add(new PairEffect.Shoot(shot.off()));
@@ -228,8 +242,8 @@ public final class PairController {
             goAlone(log, warranted(log, Warrant.FENCED, shot.name().value(), epoch),
                     shot.on().<PairEffect>map(PairEffect.PowerOn::new).stream().toList());
         } else {
-            failures++;
-            notBefore = Math.max(notBefore, now + AGAIN.toNanos());
+            attempts = attempts.failed();
+            notBefore = now + FenceSeries.pauseAfter(attempts.failures()).toNanos();
             reopen(List.of());
         }
     }

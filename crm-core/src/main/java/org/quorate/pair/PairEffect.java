@@ -18,6 +18,9 @@ public sealed interface PairEffect {
     /** Record the warrant, and open the replica as the only one; answer with {@link PairEvent.Opened}. */
     record GoAlone(Command.WentAlone command, Lineage lineage) implements PairEffect {}
 
+    /** Ask the devices for the peer's power; answer with {@link PairEvent.FoundOff} only if it is off. */
+    record AskPower(FenceOrder question, long askedAt) implements PairEffect {}
+
     /** Turn the peer off; answer with {@link PairEvent.ShotEnded}. */
     record Shoot(FenceOrder order) implements PairEffect {}
 

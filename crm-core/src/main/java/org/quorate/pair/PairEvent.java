@@ -19,6 +19,9 @@ public sealed interface PairEvent {
      */
     record Closed(SortedMap<Long, Command> later, Set<NodeName> replicas, long epoch) implements PairEvent {}
 
+    /** The answer to the {@link PairEffect.AskPower} of that time. */
+    record FoundOff(long askedAt) implements PairEvent {}
+
     /** The fence device has answered, or was given up on. */
     record ShotEnded(boolean isOff) implements PairEvent {}
 

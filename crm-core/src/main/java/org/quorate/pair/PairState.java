@@ -10,16 +10,17 @@ import org.quorate.membership.NodeName;
  * What the {@link PairController} remembers. Times are nanoseconds on CLOCK_BOOTTIME.
  *
  * @param examined what the replica held when it was last closed, until the peer answers again
- * @param failures the shots that have failed since the peer last answered
  * @param notBefore the earliest time for the next shot or proposal
  * @param report what the node controller was last told
  * @param waiting what the node waits for, in words; empty while its peer answers
  */
-public record PairState(NodeName self, Stage stage, Timers timers, Optional<WholeLog> examined, int failures,
+public record PairState(NodeName self, Stage stage, Timers timers, Optional<WholeLog> examined,
+        Attempts attempts,
         long notBefore, Reported report, String waiting) {
 
     public static PairState initial(NodeName self, long now) {
-        return new PairState(self, new Stage.Watching(), Timers.startedAt(now), Optional.empty(), 0, now,
+        return new PairState(self, new Stage.Watching(), Timers.startedAt(now), Optional.empty(),
+                Attempts.NONE, now,
                 new Reported(new PairEffect.Report(false, new TreeMap<>()), now), "");
     }
 

@@ -14,8 +14,12 @@ sealed interface Verdict {
     /** The peer is out, so the node goes on alone. */
     record Out() implements Verdict {}
 
-    /** The node shoots once the peer has been silent for that long. */
-    record Shoots(NodeName peer, List<Shots.Shot> ways, Duration after) implements Verdict {}
+    /**
+     * The node shoots once the peer has been silent for that long.
+     *
+     * @param ifOff the silence that is enough if the devices report the peer as off
+     */
+    record Shoots(NodeName peer, List<Shots.Shot> ways, Duration after, Duration ifOff) implements Verdict {}
 
     /** The node waits for the peer or the operator. */
     record Waits(String why) implements Verdict {}
@@ -47,7 +51,8 @@ sealed interface Verdict {
                     .orElse("the fence devices are banned from this node"));
         }
         return Observers.answer(sight.state().configuration(), sight.attributes())
-                ? new Shoots(peer, ways, Shots.silenceNeeded(log.last(), self, peer, now))
+                ? new Shoots(peer, ways, Shots.silenceNeeded(log.last(), self, peer, now),
+                        Shots.leastSilence(log.last(), peer))
                 : new Waits("no observer answers, so this node may be the one that is cut off");
     }
 

@@ -22,4 +22,11 @@ public record Fencing(NodeName target, String how, Progress.Ending ending, Insta
                 fencing -> fencing.target.equals(node) && fencing.ending == Progress.Ending.SUCCEEDED)
                 .findFirst();
     }
+
+    /** The recent attempts that have failed against that node since its presence last changed. */
+    public static List<Fencing> failures(ClusterState state, NodeName node) {
+        var since = Optional.ofNullable(state.nodes().get(node)).map(NodeStatus::since).orElse(Instant.MAX);
+        return recent(state.fencings()).stream().filter(fencing -> fencing.target.equals(node)
+                && fencing.ending == Progress.Ending.FAILED && !fencing.at.isBefore(since)).toList();
+    }
 }

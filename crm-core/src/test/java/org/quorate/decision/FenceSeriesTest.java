@@ -2,13 +2,10 @@ package org.quorate.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.quorate.model.ResourceId;
-import org.quorate.state.Command;
 
 class FenceSeriesTest {
 
@@ -25,43 +22,48 @@ class FenceSeriesTest {
                 """ + more);
     }
 
-    private static List<Long> pauses(TimedPlayback cluster, int series, int attempts) {
+    /** The pause before each of the next attempts, in seconds. */
+    private static List<Long> pauses(TimedPlayback cluster, int attempts) {
         var pauses = new ArrayList<Long>();
-        for (int i = 0; i < series; i++) {
-            assertThat(cluster.settle()).hasSize(attempts).allMatch(done -> done.startsWith("fence n1"));
+        for (int i = 0; i < attempts; i++) {
             pauses.add(cluster.sleep().toSeconds());
+            assertThat(cluster.settle()).containsExactly("fence n1 p1");
         }
         return pauses;
     }
 
     @Test
-    void thePauseGrowsAndTheAttemptsOutlastTheKeptHistory() {
+    void aDeviceIsTriedWithinSecondsHoweverLongItHasRefused() {
         var cluster = refusing("");
 
-        assertThat(pauses(cluster, 7, 10)).containsExactly(10L, 20L, 40L, 80L, 180L, 180L, 180L);
+        assertThat(cluster.settle()).hasSize(10);
+        assertThat(pauses(cluster, 40)).containsOnly(1L);
+        assertThat(pauses(cluster, 60)).containsOnly(5L);
 
         cluster.world().fail("fence", "p1", "n1", Map.of("times", "0"));
+        cluster.sleep();
         assertThat(cluster.settle()).containsExactly("fence n1 p1", "start db n3");
     }
 
     @Test
-    void noPauseIsLongerThanTheRecheckInterval() {
-        assertThat(pauses(refusing("property cluster-recheck-interval=15s fencing-max-attempts=2"), 3, 2))
-                .containsExactly(10L, 15L, 15L);
+    void firstRoundsThatAreLongerThanTheKeptHistoryEndToo() {
+        var cluster = refusing("property fencing-max-attempts=1000");
+
+        assertThat(cluster.settle()).hasSize(50);
+        assertThat(pauses(cluster, 2)).containsOnly(5L);
     }
 
     @Test
-    void aSeriesLongerThanTheKeptHistoryEndsToo() {
-        assertThat(pauses(refusing("property fencing-max-attempts=1000"), 2, 50)).containsOnly(180L);
-    }
-
-    @Test
-    void everySeriesTriesEveryDevice() {
+    void everyDeviceKeepsGettingItsTurn() {
         var cluster = refusing("primitive p2 stonith:fence_dummy\nruns p2 n3\nfails fence p2 n1");
 
-        for (int series = 0; series < 5; series++) {
-            assertThat(cluster.settle()).contains("fence n1 p1", "fence n1 p2");
-            cluster.sleep();
+        for (int stretch = 0; stretch < 6; stretch++) {
+            var attempts = new ArrayList<String>();
+            for (int i = 0; i < 15; i++) {
+                attempts.addAll(cluster.settle());
+                cluster.sleep();
+            }
+            assertThat(attempts).contains("fence n1 p1", "fence n1 p2");
         }
     }
 
@@ -71,32 +73,18 @@ class FenceSeriesTest {
         cluster.settle();
 
         assertThat(cluster.blocked()).singleElement().asString()
-                .endsWith("is tried again at 2030-06-01T12:00:10Z");
+                .endsWith("is tried again at 2030-06-01T12:00:01Z");
         assertThat(cluster.why("db")).contains("tried again at").doesNotContain("configure a fence device");
     }
 
     @Test
-    void aCleanupBeginsAFirstSeries() {
+    void aCleanupBeginsTheFirstRoundsAgain() {
         var cluster = refusing("property fencing-max-attempts=2");
-        pauses(cluster, 2, 2);
         cluster.settle();
+        pauses(cluster, 2);
 
         cluster.cleanUp("db");
 
-        assertThat(pauses(cluster, 1, 2)).containsExactly(10L);
-    }
-
-    @Test
-    void aStartOfTheDeviceBeginsAFirstSeries() {
-        var cluster = refusing("property fencing-max-attempts=2");
-        pauses(cluster, 2, 2);
-        cluster.settle();
-        cluster.pass(Duration.ofSeconds(1));
-
-        cluster.apply(new Command.RestartResource("restart", new ResourceId("p1"), cluster.now()));
-
-        assertThat(cluster.settle()).containsExactly("stop p1 n2", "start p1 n2", "fence n1 p1",
-                "fence n1 p1");
-        assertThat(cluster.sleep()).hasSeconds(10);
+        assertThat(cluster.settle()).hasSize(2);
     }
 }

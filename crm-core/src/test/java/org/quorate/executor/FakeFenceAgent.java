@@ -23,6 +23,8 @@ public final class FakeFenceAgent {
             echo >>"$here/asked"
             case $input in
             *action=status*_unknown=true*) exit 1 ;;
+            *action=status*power=on*) ;;
+            *action=status*power=hang*) sleep 1000 ;;
             *action=status*) exit 2 ;;
             *action=list*) cat "$here/hosts"; exit ;;
             *mode=fail*) echo "no such plug" >&2; exit 1 ;;

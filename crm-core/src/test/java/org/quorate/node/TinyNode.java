@@ -235,6 +235,8 @@ final class TinyNode {
                 throw new AssertionError("not without graces: " + effect);
             case NodeEffect.Postpone _ -> throw new AssertionError("no stop is that slow here: " + effect);
             case NodeEffect.Decide _ -> throw new AssertionError("not without graces: " + effect);
+            case NodeEffect.AskPower(var question, _) ->
+                said.add("asks for the power of " + question.target());
             case NodeEffect.Announce(var resource) -> said.add("announces " + resource);
             case NodeEffect.Exit _ -> isUp = false;
             case NodeEffect.Say(var line) -> said.add(line);

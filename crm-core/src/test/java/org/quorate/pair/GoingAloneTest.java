@@ -38,7 +38,7 @@ class GoingAloneTest extends PairFixture {
     }
 
     @Test
-    void failedShotsGoThroughTheDevicesWithPausesThatDouble() {
+    void failedShotsGoThroughTheDevicesWithShortPauses() {
         story.crm("primitive spare stonith:fence_lab");
         var shots = new ArrayList<String>();
         for (int shot = 0; shot < 6; shot++) {
@@ -50,8 +50,8 @@ class GoingAloneTest extends PairFixture {
             fail();
         }
 
-        assertThat(shots).containsExactly("5500 power", "6500 spare", "7500 power", "9500 spare",
-                "11500 power", "15500 spare");
+        assertThat(shots).containsExactly("5500 power", "6500 spare", "7500 power", "8500 spare",
+                "9500 power", "10500 spare");
     }
 
     @Test
@@ -189,5 +189,17 @@ class GoingAloneTest extends PairFixture {
         assertThat(lookAfter(LOOK)).containsExactly(proposal);
         assertThat(PairController.isConcerned(story.state())).isTrue();
         assertThat(PairController.isConcerned(Story.withGraces(3).state())).isFalse();
+    }
+
+    @Test
+    void aDeviceThatHasRefusedForLongIsTriedEveryFiveSeconds() {
+        for (int shot = 0; shot < 50; shot++) {
+            silenceUntilItCloses();
+            step(closed());
+            fail();
+        }
+        var last = silence;
+
+        assertThat(silenceUntilItCloses()).hasValue(last.plusSeconds(5));
     }
 }

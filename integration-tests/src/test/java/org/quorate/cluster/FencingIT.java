@@ -136,6 +136,20 @@ class FencingIT {
 
     @Test
     @Order(5)
+    void aMachineThatItsHypervisorReportsAsOffGetsNoGrace() throws IOException {
+        configure("primitive", "host", "stonith:fence_virsh", "params", "pcmk_host_list=n1,n2,n3");
+        configure("fencing_topology", "host");
+        test.crm(test.another(), "-w", "resource", "meta", "data", "set", "grace", "10min");
+
+        var lost = lose();
+
+        assertThat(power.asked()).map(request -> request.split(" ", 2)[0]).containsExactly("status",
+                "reboot");
+        test.crm(test.another(lost), "resource", "meta", "data", "delete", "grace");
+    }
+
+    @Test
+    @Order(6)
     void aNodeThatWasCutOffGetsItsDiskBackAfterARebootOnly() throws IOException {
         configure("primitive", "cut", "stonith:fence_cut", "params", "pcmk_host_list=n1,n2,n3");
         configure("fencing_topology", "cut");

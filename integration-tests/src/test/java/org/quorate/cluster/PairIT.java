@@ -200,6 +200,22 @@ class PairIT {
 
     @Test
     @Order(8)
+    void aMachineThatItsHypervisorReportsAsOffGetsNoGrace() throws IOException {
+        test.crm(test.another(), "-w", "configure", "primitive", "host", "stonith:fence_virsh", "params",
+                "pcmk_host_list=n1,n2");
+        test.crm(test.another(), "-w", "resource", "meta", "data", "set", "grace", "10min");
+        var dead = test.active("data");
+
+        dead.kill9();
+
+        awaitAloneWithData(test.another(dead));
+        test.await("the peer is turned on again", RECOVERY, () -> power.asked().size() == 3);
+        assertThat(power.asked()).map(request -> request.split(" ", 2)[0]).containsExactly("status", "off",
+                "on");
+    }
+
+    @Test
+    @Order(9)
     void twoThatWereBothForcedSaySoAndOneIsReplaced() throws IOException {
         var kept = test.node("n1");
         var other = test.node("n2");

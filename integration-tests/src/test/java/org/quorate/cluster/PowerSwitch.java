@@ -14,7 +14,8 @@ import org.quorate.crmsh.lab.LabNode;
 /**
  * The power switch of a test's nodes. The fence agent {@code fence_lab} writes its request to the node's disk
  * and waits for an answer. Only this class turns a node off. {@code fence_cut} simulates a device that cuts
- * off a node's storage and leaves it on.
+ * off a node's storage and leaves it on. Under the name {@code fence_virsh} the cluster believes the
+ * switch's status.
  */
 public final class PowerSwitch implements AutoCloseable {
 
@@ -62,6 +63,7 @@ public final class PowerSwitch implements AutoCloseable {
             sed -e 's/<action name="reboot".>//' -e 's/name="on"/name="on" automatic="1"/' \\
                 -e 's/<action name="off".>/<action name="off"\\/>/' /run/sbin/fence_lab >/run/sbin/fence_cut
             chmod 755 /run/sbin/fence_lab /run/sbin/fence_cut
+            ln -sfn fence_lab /run/sbin/fence_virsh
             mount --bind /run/sbin /usr/sbin
             """;
 

@@ -18,7 +18,10 @@ import org.quorate.crmsh.lab.Poller;
 enum ComparedService {
 
     NGINX("nginx"), NGINX_WITH_GRACE("nginx with grace=5s"), DATABASE("database"), DATABASE_ON_A_PAIR(
-            "database on a pair"), NGINX_ON_TWO_LINKS("nginx on two links");
+            "database on a pair"), NGINX_ON_TWO_LINKS("nginx on two links"),
+
+    /** Its device is a hypervisor, which can say that a machine is off. */
+    DATABASE_ON_A_VIRTUAL_PAIR("database on a pair of virtual machines");
 
     static final String ADDRESS = "10.77.0.100";
     static final String LOG = "server.log";
@@ -43,6 +46,8 @@ enum ComparedService {
                 op start timeout=120s op stop timeout=300s op monitor interval=2s timeout=30s
             group service files server address
             """;
+    private static final String ON_A_PAIR = SHOP.stripTrailing() + " meta priority=1\n"
+            + ComparedCluster.FENCE_DEVICE.replace(" n3", "") + "property priority-fencing-delay=15s\n";
     private static final String WRITE = "begin not atomic insert into shop.written values ();"
             + " select concat('written by ', @@hostname, ';') as node; end";
 
@@ -57,11 +62,15 @@ enum ComparedService {
     }
 
     LabPlan nodes() {
-        return this == DATABASE_ON_A_PAIR ? LabPlan.of("n1", "n2") : ComparedCluster.NODES;
+        return isOnAPair() ? LabPlan.of("n1", "n2") : ComparedCluster.NODES;
     }
 
     private boolean isDatabase() {
-        return this == DATABASE || this == DATABASE_ON_A_PAIR;
+        return this == DATABASE || isOnAPair();
+    }
+
+    private boolean isOnAPair() {
+        return this == DATABASE_ON_A_PAIR || this == DATABASE_ON_A_VIRTUAL_PAIR;
     }
 
     /** The same for both products, except that Pacemaker must be told to start without a fence device. */
@@ -71,9 +80,8 @@ enum ComparedService {
             case NGINX, NGINX_ON_TWO_LINKS -> WEB + "\n" + unfenced;
             case NGINX_WITH_GRACE -> WEB + " meta grace=5s\n" + unfenced;
             case DATABASE -> SHOP + ComparedCluster.FENCE_DEVICE;
-            case DATABASE_ON_A_PAIR ->
-                SHOP.stripTrailing() + " meta priority=1\n" + ComparedCluster.FENCE_DEVICE.replace(" n3", "")
-                        + "property priority-fencing-delay=15s\n";
+            case DATABASE_ON_A_PAIR -> ON_A_PAIR;
+            case DATABASE_ON_A_VIRTUAL_PAIR -> ON_A_PAIR.replace("fence_lab", "fence_virsh");
         };
     }
 

@@ -20,6 +20,8 @@ final class EventRounds {
         return List.of(List.of(new EventLane(NGINX, List.of(IdleCost.event()))), List.of(outagesOfNginx()),
                 List.of(LinkEvents.lane()),
                 List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()), List.of(pair()),
+                List.of(new EventLane(ComparedService.DATABASE_ON_A_VIRTUAL_PAIR,
+                        List.of(OutageEvents.powerLossOfTheDatabase()))),
                 List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
     }
 

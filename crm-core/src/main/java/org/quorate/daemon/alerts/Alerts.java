@@ -69,9 +69,16 @@ public final class Alerts implements AutoCloseable {
     }
 
     /** The survivor of a pair fences without the log. */
-    public void fencingFailed(ClusterState state, String peer) {
-        tell(state, Map.of("kind", "fencing", "node", peer, "task", "off", "rc", "1", "desc",
-                "fence " + peer + " from " + self + ": failed"));
+    public void fencingFailed(ClusterState state, String peer, boolean isRepeated) {
+        var event = Map.of("kind", "fencing", "node", peer, "task", "off", "rc", "1", "desc",
+                "fence " + peer + " from " + self + ": failed");
+        Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event)).forEach(alert -> {
+            var variables = named(event, state);
+            if (isRepeated && alert.takesIncidents()) {
+                variables.put("detail", "1");
+            }
+            runner.tell(alert, variables, Instant.now());
+        });
     }
 
     private void tell(Alert alert, Map<String, String> event, AppliedEntry entry) {

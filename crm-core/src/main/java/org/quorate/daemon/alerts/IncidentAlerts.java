@@ -17,6 +17,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.FeatureLevel;
 
@@ -83,8 +84,10 @@ final class IncidentAlerts {
         var code = event.getOrDefault("rc", "0");
         return alert.takesIncidents() && areInUse(entry.after()) && switch (event.getOrDefault("kind", "")) {
             case "node" -> !isReturn(entry) || !isSender(entry.after(), event);
-            case "fencing" -> !isSender(entry.after(), event) || (code.equals("0") && isLost(entry, event)
-                    && alert.wants(Map.of("kind", "incident")));
+            case "fencing" -> !isSender(entry.after(), event) || (code.equals("0")
+                    ? isLost(entry, event) && alert.wants(Map.of("kind", "incident"))
+                    : !Fencing.failures(entry.before(), new NodeName(event.getOrDefault("node", "")))
+                            .isEmpty());
             case "resource" -> !"notify".equals(event.get("task"))
                     && !Set.of(ExitCode.DEGRADED, ExitCode.DEGRADED_PROMOTED)
                             .contains(ExitCode.of(Integer.parseInt(code)));

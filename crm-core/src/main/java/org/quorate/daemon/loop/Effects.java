@@ -117,6 +117,8 @@ public final class Effects {
             case NodeEffect.RunAction(var action, var call) -> run(action, call);
             case NodeEffect.KillAction(var action) -> kill(action);
             case NodeEffect.RunFence fence -> fence(fence);
+            case NodeEffect.AskPower ask ->
+                askPower(ask.question(), () -> parts.inbox().accept(new NodeEvent.FoundOff(ask)));
             case NodeEffect.StartMonitor(var ticket, var call, var interval) -> {
                 // The executor cancels the monitors of a stopped resource without notifying this class.
                 monitors.values().removeIf(earlier -> earlier.resource().equals(call.resource())
@@ -242,6 +244,15 @@ public final class Effects {
         shots.put(ticket, then);
         parts.executor().fencing().fence(ticket, order);
         return () -> parts.executor().fencing().cancel(ticket);
+    }
+
+    /** An error or a timeout counts as "on". Thread-safe. */
+    void askPower(FenceOrder question, Runnable ifOff) {
+        fence(question, outcome -> {
+            if (outcome instanceof FenceOutcome.IsOff) {
+                ifOff.run();
+            }
+        });
     }
 
     /** Handles the result of an agent. Thread-safe. */

@@ -150,6 +150,8 @@ public final class PairKeeper implements AutoCloseable {
                 opening(() -> replica.resumeAlone(lineage, CommandCodec.encode(command)));
             case PairEffect.Shoot(var order) -> holdFire = parts.effects().fence(order,
                     outcome -> shotEnded(order.target(), outcome));
+            case PairEffect.AskPower(var question, var askedAt) ->
+                parts.effects().askPower(question, () -> thread.offer(new PairEvent.FoundOff(askedAt)));
             case PairEffect.HoldFire() -> holdFire.run();
             case PairEffect.PowerOn(var order) -> parts.effects().fence(order, _ -> {});
             case PairEffect.Propose(var command) ->
@@ -177,10 +179,11 @@ public final class PairKeeper implements AutoCloseable {
 
     /** A shot that was called off, because the peer is back, is no failure. */
     private void shotEnded(String peer, FenceOutcome outcome) {
+        boolean isRepeated = state.attempts().failures() > 0;
         thread.offer(new PairEvent.ShotEnded(outcome instanceof FenceOutcome.Done));
         if (!(outcome instanceof FenceOutcome.Done)
                 && !membership.lease().isHeld(membership.clock().nanos())) {
-            parts.alerts().fencingFailed(parts.replicated().current(), peer);
+            parts.alerts().fencingFailed(parts.replicated().current(), peer, isRepeated);
         }
     }
 

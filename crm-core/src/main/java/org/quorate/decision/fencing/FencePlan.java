@@ -63,7 +63,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         return new FencePlan(needs, verdicts, failures.spared());
     }
 
-    /** The end of the next pause between two series of attempts; {@link Instant#MAX} if there is none. */
+    /** The end of the next pause between two attempts; {@link Instant#MAX} if there is none. */
     public static Instant nextAttempt(Situation situation) {
         if (situation.state().fencings().stream().noneMatch(f -> f.ending() == Progress.Ending.FAILED)) {
             return Instant.MAX;

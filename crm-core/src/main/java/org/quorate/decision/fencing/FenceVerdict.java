@@ -14,7 +14,7 @@ public sealed interface FenceVerdict {
      */
     record Possible(ResourceId device, NodeName by, int failed) implements FenceVerdict {}
 
-    /** A series of attempts has failed. The next one begins at {@code until}. */
+    /** The first rounds of attempts have failed. The next attempt begins at {@code until}. */
     record Paused(Instant until) implements FenceVerdict {
 
         public String words() {

@@ -11,6 +11,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.ownership.Graces;
 
 /**
  * How long the fencing of a lost node waits because it has the most important resources:
@@ -27,7 +28,7 @@ final class FencingDelay {
         var delay = Durations.parse(OptionCatalog.property(state.configuration(), "priority-fencing-delay"))
                 .filter(Duration::isPositive);
         var status = state.nodes().get(target);
-        if (delay.isEmpty() || status == null || status.isMember()) {
+        if (delay.isEmpty() || status == null || status.isMember() || Graces.isSwitchedOff(state, target)) {
             return Duration.ZERO;
         }
         var priorities = new TreeMap<NodeName, Integer>();

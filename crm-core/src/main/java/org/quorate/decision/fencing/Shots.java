@@ -108,15 +108,19 @@ public final class Shots {
 
     /** How long the peer must have been silent before this node shoots. */
     public static Duration silenceNeeded(ClusterState state, NodeName self, NodeName peer, Instant now) {
-        var needed = Owners.timings(state.configuration()).failureDetection()
-                .plus(Graces.longest(state, peer));
-        var status = state.nodes().get(peer);
-        if (status != null && status.presence() == NodeStatus.Presence.RESTARTING) {
-            needed = needed.plus(Command.NodeRestarting.WINDOW);
-        }
+        var needed = leastSilence(state, peer).plus(Graces.longest(state, peer));
         return first(state, self, peer, now).equals(self)
                 ? needed
                 : needed.plus(delay(state.configuration()));
+    }
+
+    /** The part of that silence which is needed even if the peer is known to be off. */
+    public static Duration leastSilence(ClusterState state, NodeName peer) {
+        var detection = Owners.timings(state.configuration()).failureDetection();
+        var status = state.nodes().get(peer);
+        return status != null && status.presence() == NodeStatus.Presence.RESTARTING
+                ? detection.plus(Command.NodeRestarting.WINDOW)
+                : detection;
     }
 
     private static Duration delay(Configuration configuration) {

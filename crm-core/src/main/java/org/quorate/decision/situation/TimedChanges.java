@@ -58,7 +58,7 @@ public final class TimedChanges {
     }
 
     /** The option cluster-recheck-interval; a day if it is turned off. */
-    public static Duration recheck(Situation situation) {
+    private static Duration recheck(Situation situation) {
         return Durations.parse(OptionCatalog.property(situation.configuration(), "cluster-recheck-interval"))
                 .filter(Duration::isPositive).orElse(Duration.ofDays(1));
     }

@@ -15,7 +15,7 @@ import org.quorate.executor.launch.AgentRun;
 /** Asks fence devices whether they can fence a node, where that is not configured. */
 final class HostChecks {
 
-    /** How long a device's host list is cached. */
+    /** How long a device's host list is cached. One that lacks the target may come from a faulty moment. */
     private static final Duration FRESH = Duration.ofSeconds(60);
 
     private record Listed(FenceDevice by, String answer, long atNanos) {}
@@ -56,7 +56,8 @@ final class HostChecks {
         if (known != null && !known.by().equals(call.device())) {
             known = null;
         }
-        if (known == null || System.nanoTime() - known.atNanos() > FRESH.toNanos()) {
+        if (known == null || System.nanoTime() - known.atNanos() > FRESH.toNanos()
+                || !call.device().isListedIn(known.answer(), call.target())) {
             if (attempts.run(as(FenceAction.LIST, call), metadata,
                     run) instanceof FenceOutcome.Done(var out)) {
                 known = new Listed(call.device(), out, System.nanoTime());

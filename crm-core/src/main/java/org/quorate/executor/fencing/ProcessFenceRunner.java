@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -31,6 +32,9 @@ public final class ProcessFenceRunner implements FenceRunner {
     private final BiConsumer<Long, FenceOutcome> report;
     private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
 
+    /** The tickets of the open orders that only ask for a target's power. */
+    private final Set<Long> questions = ConcurrentHashMap.newKeySet();
+
     public ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
         this.attempts = attempts;
         this.hosts = new HostChecks(attempts);
@@ -47,6 +51,12 @@ public final class ProcessFenceRunner implements FenceRunner {
             finish(ticket, new FenceOutcome.Failed(MOST + " requests are open already", ""));
             return;
         }
+        if (order.action() == FenceAction.STATUS) {
+            ask(ticket, order, run);
+            return;
+        }
+        // A device may allow only one session, and a fencing must not wait for a mere question.
+        questions.forEach(this::cancel);
         Thread.ofVirtual().name("fence-" + order.target()).start(() -> {
             var with = order.devices().stream().map(FenceDevice::id).collect(Collectors.joining(","));
             LOG.info("fencing begins target={} action={} with={}", order.target(), order.action().word(),
@@ -58,6 +68,17 @@ public final class ProcessFenceRunner implements FenceRunner {
                 LOG.warn("not fenced target={} with={} outcome={}", order.target(), with,
                         FenceAttempts.words(outcome));
             }
+            finish(ticket, outcome);
+        });
+    }
+
+    private void ask(long ticket, FenceOrder order, AgentRun run) {
+        questions.add(ticket);
+        Thread.ofVirtual().name("power-" + order.target()).start(() -> {
+            var outcome = perform(order, run);
+            LOG.info("asked for the power target={} off={}", order.target(),
+                    outcome instanceof FenceOutcome.IsOff);
+            questions.remove(ticket);
             finish(ticket, outcome);
         });
     }
@@ -134,7 +155,7 @@ public final class ProcessFenceRunner implements FenceRunner {
         return outcome;
     }
 
-    /** The last device's outcome, or that of the first one that failed. */
+    /** The last device's outcome, or that of the first one that fails or reports its target as on. */
     private FenceOutcome each(FenceOrder order, List<Part> parts, FenceAction action, AgentRun run) {
         FenceOutcome outcome = new FenceOutcome.Failed("no device", "");
         for (var part : parts) {
@@ -149,7 +170,9 @@ public final class ProcessFenceRunner implements FenceRunner {
             outcome = run.pause(delay)
                     ? attempts.run(call, part.metadata(), run)
                     : new FenceOutcome.Failed("cancelled", "");
-            if (!(outcome instanceof FenceOutcome.Done)) {
+            if (!(action == FenceAction.STATUS
+                    ? outcome instanceof FenceOutcome.IsOff
+                    : outcome instanceof FenceOutcome.Done)) {
                 return outcome;
             }
         }

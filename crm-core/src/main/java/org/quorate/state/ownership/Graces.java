@@ -30,6 +30,9 @@ public final class Graces {
 
     /** The grace under fencing and under a watchdog, and the shortest silence for which a node is fenced. */
     public static final Duration DEFAULT = Duration.ofSeconds(5);
+    /** The silence that is noted for a machine which its fence device reports as off. It ends every grace. */
+    public static final Duration SWITCHED_OFF = PossibleOwner.FOR_EVER;
+
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
     private Graces() {}
@@ -110,6 +113,12 @@ public final class Graces {
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
                 .filter(owner -> owner.node().equals(node)).map(owner -> owner.terms().grace())
                 .reduce(beforeFencing(state), Durations::longer);
+    }
+
+    /** Whether a fence device has reported the node as off during its present absence. */
+    public static boolean isSwitchedOff(ClusterState state, NodeName node) {
+        return state.resources().values().stream().flatMap(status -> status.owners().stream())
+                .anyMatch(owner -> owner.node().equals(node) && owner.terms().silence().equals(SWITCHED_OFF));
     }
 
     private static boolean isAway(ClusterState state, NodeName node) {

@@ -95,4 +95,16 @@ class IncidentAlertsTest {
                 new IncidentAlerts(n("n1")).isDetail(other, Map.of("kind", "node"), past.entries.getFirst()))
                 .isFalse();
     }
+
+    @Test
+    void aDeviceThatKeepsFailingIsOneMessage() {
+        past.apply(new Command.NodeLost(n("n1"), Story.i(1), "silent", past.tick()));
+
+        for (int attempt = 0; attempt < 3; attempt++) {
+            past.adopt(Story.fence("n1", 1, "n2"));
+            past.apply(past.result(1, 1));
+        }
+
+        assertThat(sentWithin(0)).filteredOn(message -> message.contains("fence")).hasSize(1);
+    }
 }

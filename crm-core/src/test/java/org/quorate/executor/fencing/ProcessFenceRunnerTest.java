@@ -194,4 +194,41 @@ class ProcessFenceRunnerTest {
         await().atMost(Duration.ofSeconds(20)).until(() -> shop.fenced.containsKey(99L));
         assertThat(agent.asked()).isEmpty();
     }
+
+    @Test
+    void aListWithoutTheTargetIsNotKept() throws IOException {
+        agent.canDo("<action name=\"reboot\"/><action name=\"list\"/>");
+        agent.knows("");
+        assertThat(fence(FenceAction.REBOOT, Duration.ofSeconds(20), device("f1", Map.of())))
+                .isInstanceOf(FenceOutcome.Failed.class);
+
+        agent.knows("n2");
+
+        assertThat(fence(FenceAction.REBOOT, Duration.ofSeconds(20), device("f1", Map.of())))
+                .isInstanceOf(FenceOutcome.Done.class);
+    }
+
+    @Test
+    void aTargetIsOffOnlyIfEveryDeviceSaysSo() {
+        var off = device("left", Map.of("pcmk_host_list", "n2"));
+        var on = device("right", Map.of("pcmk_host_list", "n2", "power", "on"));
+
+        assertThat(fence(FenceAction.STATUS, Duration.ofSeconds(20), off, off))
+                .isInstanceOf(FenceOutcome.IsOff.class);
+        assertThat(fence(FenceAction.STATUS, Duration.ofSeconds(20), off, on))
+                .isInstanceOf(FenceOutcome.Done.class);
+        assertThat(fence(FenceAction.STATUS, Duration.ofSeconds(20), on, off))
+                .isInstanceOf(FenceOutcome.Done.class);
+    }
+
+    @Test
+    void aQuestionThatHangsDelaysNoFencing() {
+        var device = device("f1", Map.of("pcmk_host_list", "n2", "power", "hang"));
+        shop.executor.fencing().fence(++ticket, new FenceOrder(List.of(device), FenceAction.STATUS, "n2",
+                Duration.ofMinutes(10), Duration.ZERO));
+        await().until(() -> !agent.asked().isEmpty());
+
+        assertThat(fence(FenceAction.REBOOT, Duration.ofSeconds(20), device))
+                .isInstanceOf(FenceOutcome.Done.class);
+    }
 }

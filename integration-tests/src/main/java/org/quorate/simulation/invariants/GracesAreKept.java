@@ -20,13 +20,20 @@ import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Work;
 
 /**
- * No node is fenced or reset inside its grace, and nothing is taken from it. A failed stop is fenced at once.
+ * No node is fenced or reset inside its grace, and nothing is taken from it. A failed stop is fenced at once,
+ * and so is a machine that was found off during its absence.
  */
 public final class GracesAreKept implements Invariant {
 
     /** When each node that is away was lost, or left. */
     private final Map<NodeName, Long> awaySince = new HashMap<>();
     private final Set<NodeName> failedToStop = new HashSet<>();
+    private final Set<NodeName> foundOff = new HashSet<>();
+
+    @Override
+    public void foundOff(Machine machine) {
+        foundOff.add(machine.name());
+    }
 
     @Override
     public void ended(Machine machine, String operation, String resource, AgentOutcome outcome) {
@@ -40,6 +47,7 @@ public final class GracesAreKept implements Invariant {
         entry.after().nodes().forEach((name, node) -> {
             if (node.isMember()) {
                 awaySince.remove(name);
+                foundOff.remove(name);
             } else {
                 awaySince.putIfAbsent(name, world.agenda().now());
             }
@@ -84,7 +92,8 @@ public final class GracesAreKept implements Invariant {
 
     private void requireAway(Machine machine, long grace, String what) {
         var since = awaySince.get(machine.name());
-        require(since != null && machine.promises().hasPassed(grace, since),
+        require(since != null
+                && (foundOff.contains(machine.name()) || machine.promises().hasPassed(grace, since)),
                 () -> what + " is adopted, and " + machine
                         + (since == null ? " is a member" : " is away only since " + since / 1e9)
                         + " with a grace of " + grace / 1e9);

@@ -1,6 +1,8 @@
 package org.quorate.simulation.invariants;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.quorate.model.Configuration;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.simulation.world.Invariant;
@@ -10,16 +12,25 @@ import org.quorate.state.PossibleOwner;
 import org.quorate.state.ownership.Owners;
 
 /**
- * A node of a pair shoots only after the grace without a lease. It never does in standby, in maintenance, or
- * while either node owns something unmanaged.
+ * A node of a pair shoots only after the grace without a lease, unless its peer was found off since. It never
+ * does in standby, in maintenance, or while either node owns something unmanaged.
  */
 public final class ShotsAreEarned implements Invariant {
+
+    private final Map<Machine, Long> foundOffAt = new HashMap<>();
+
+    @Override
+    public void foundOff(Machine machine) {
+        foundOffAt.put(machine, machine.world().agenda().now());
+    }
 
     @Override
     public void shoots(Machine machine, Machine target) {
         var configuration = machine.world().log().newest().configuration();
         long leaseEnd = Math.max(0, machine.longestLease().confirmedUntil() - excess(machine, configuration));
-        long grace = Promise.beforeFencing(configuration);
+        long grace = foundOffAt.getOrDefault(target, -1L) >= leaseEnd
+                ? 0
+                : Promise.beforeFencing(configuration);
         boolean isVoter = machine.world().log().newestVoters().contains(target.name());
         require(!isVoter || machine.promises().hasPassed(grace, leaseEnd) || hasOwnLease(machine, target),
                 () -> machine + " shoots " + target + ", and had a lease until " + leaseEnd / 1e9);

@@ -35,6 +35,7 @@ public record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguard
     /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
+    private static final AgentName REPORTING_POWER = AgentName.parse("stonith:fence_virsh").orElseThrow();
     private static final AgentName SBD = AgentName.parse("stonith:fence_sbd").orElseThrow();
 
     public FencingSetup {
@@ -62,7 +63,8 @@ public record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguard
         unkillable.forEach(id -> edits.add(new ConfigurationEdit.SetMeta(id, "isolation", "fence")));
         var list = String.join(" ", hosts.stream().map(NodeName::value).toList());
         for (var device : devices) {
-            var agent = device.equals(UNREAD_DISK) ? SBD : AGENT;
+            var agent = Map.of(UNREAD_DISK, SBD, FencingDraw.SECOND_DEVICE, REPORTING_POWER)
+                    .getOrDefault(device, AGENT);
             edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, agent,
                     List.of(NvSet.of(new TreeMap<>(Map.of("pcmk_host_list", list)))), List.of(),
                     SimulatedCib.operations())));

@@ -46,6 +46,9 @@ public interface Invariant {
     /** Called before one node of a pair asks a device to turn the other off. */
     default void shoots(Machine machine, Machine target) {}
 
+    /** A fence device was asked for a machine's power, and that is off. */
+    default void foundOff(Machine machine) {}
+
     /** Called when a machine loses power. */
     default void off(Machine machine) {}
 

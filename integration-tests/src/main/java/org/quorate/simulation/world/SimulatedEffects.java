@@ -57,6 +57,8 @@ final class SimulatedEffects {
             case NodeEffect.RunAction(var action, var call) -> begin(action, call);
             case NodeEffect.KillAction(var action) -> executor.cancel(action);
             case NodeEffect.RunFence(var action, var fence) -> fence(action, fence);
+            case NodeEffect.AskPower ask -> machine.world().powerSwitch().askPower(ask.question(),
+                    () -> daemon.life().run(() -> daemon.loops().offer(new NodeEvent.FoundOff(ask))));
             case NodeEffect.StartMonitor(var ticket, var call, var interval) ->
                 executor.watch(ticket, call, interval, (outcome, took) -> {
                     machine.world().ended(machine, call, outcome);

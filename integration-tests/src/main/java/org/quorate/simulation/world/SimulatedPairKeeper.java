@@ -89,6 +89,8 @@ final class SimulatedPairKeeper {
                 later(this::open);
             });
             case PairEffect.Shoot(var order) -> shoot(order);
+            case PairEffect.AskPower(var question, var askedAt) -> world.powerSwitch().askPower(question,
+                    () -> daemon.life().in(0, () -> step(new PairEvent.FoundOff(askedAt))));
             case PairEffect.HoldFire() -> shotEnded(shot, false);
             case PairEffect.PowerOn(var order) ->
                 world.powerSwitch().turnOn(world.machine(new NodeName(order.target())));

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.agent.FenceOrder;
+import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.environment.Dice;
 import org.quorate.simulation.scenario.FencingSetup;
@@ -47,6 +49,20 @@ final class SimulatedPowerSwitch {
             answer(0, timeout.toNanos(), told);
         }
         request(device, target, timeout, told, () -> {});
+    }
+
+    /**
+     * Calls back if the target is off now. A faulty device is so late that the target may be back by then.
+     */
+    void askPower(FenceOrder question, Runnable ifOff) {
+        var target = world.machine(new NodeName(question.target()));
+        var device = new ResourceId(question.devices().getFirst().id());
+        if (!target.isPowered()) {
+            world.trace().add(device, () -> "finds " + target + " off");
+            world.foundOff(target);
+            world.agenda().in(dice.millis(20, faults.getOrDefault(device, Map.of()).isEmpty() ? 200 : 8500),
+                    ifOff);
+        }
     }
 
     void turnOn(Machine target) {

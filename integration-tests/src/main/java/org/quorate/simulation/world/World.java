@@ -164,6 +164,10 @@ public final class World {
         return happenings;
     }
 
+    void foundOff(Machine machine) {
+        invariants.forEach(invariant -> invariant.foundOff(machine));
+    }
+
     void shoots(Machine machine, Machine target) {
         invariants.forEach(invariant -> invariant.shoots(machine, target));
         excuses.asked();

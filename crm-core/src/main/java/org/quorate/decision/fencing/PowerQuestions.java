@@ -1,0 +1,68 @@
+package org.quorate.decision.fencing;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.quorate.agent.FenceAction;
+import org.quorate.agent.FenceDevice;
+import org.quorate.agent.FenceOrder;
+import org.quorate.membership.NodeName;
+import org.quorate.rules.ClusterOptions;
+import org.quorate.rules.EffectiveAttributes;
+import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
+
+/**
+ * Which devices are asked whether a silent node is off. A machine that is off will not come back within its
+ * grace, so it is fenced at once. The answer ends no ownership: only the fencing does (docs/fencing.md).
+ */
+public final class PowerQuestions {
+
+    /**
+     * The agents whose {@code status} is the machine's own power, as its hypervisor or controller knows it.
+     */
+    private static final Set<String> REPORTING = Set.of("fence_aliyun", "fence_aws", "fence_azure_arm",
+            "fence_gce",
+            "fence_openstack", "fence_pve", "fence_rhevm", "fence_vbox", "fence_virsh", "fence_vmware_rest",
+            "fence_vmware_soap", "fence_xenapi", "fence_ipmilan", "fence_ipmilanplus", "fence_idrac",
+            "fence_ilo3",
+            "fence_ilo4", "fence_ilo5", "fence_imm", "fence_redfish");
+
+    /** With these parameters "off" can mean something else. */
+    private static final List<String> DISTORTING = List.of("missing_as_off", "network_fencing",
+            "network-fencing", "pcmk_status_action");
+
+    private PowerQuestions() {}
+
+    /** One question for each level, or single device, that this node may use and that reports real power. */
+    public static List<FenceOrder> of(ClusterState state, NodeName self, NodeName target, Instant now) {
+        var configuration = state.configuration();
+        var options = ClusterOptions.of(configuration).fencing();
+        if (!options.enabled()) {
+            return List.of();
+        }
+        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now);
+        var facts = FenceOrders.facts(state, self);
+        return devices.usable(target, facts).stream().map(method -> devices.of(method, facts))
+                .filter(level -> level.stream().allMatch(PowerQuestions::reportsPower))
+                .map(level -> new FenceOrder(level, FenceAction.STATUS, target.value(), options.timeout(),
+                        Duration.ZERO))
+                .toList();
+    }
+
+    /** The member that asks about a lost node: the first by name that can. */
+    public static Optional<NodeName> asker(ClusterState state, NodeName target, Instant now) {
+        return state.nodes().entrySet().stream()
+                .filter(node -> node.getValue().presence() == NodeStatus.Presence.MEMBER
+                        && node.getValue().traits().kind() == NodeStatus.Kind.NODE)
+                .map(Map.Entry::getKey).filter(node -> !of(state, node, target, now).isEmpty()).findFirst();
+    }
+
+    private static boolean reportsPower(FenceDevice device) {
+        return REPORTING.contains(device.agent()) && !FenceDevices.isFabric(device)
+                && DISTORTING.stream().allMatch(name -> device.parameter(name).isEmpty());
+    }
+}
