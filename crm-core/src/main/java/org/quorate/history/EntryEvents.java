@@ -24,6 +24,7 @@ import org.quorate.state.Progress;
 import org.quorate.state.Refusals;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
+import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Transition;
@@ -72,7 +73,9 @@ public final class EntryEvents {
             case Command.TermsTaken taken -> routine("node " + taken.node() + " has taken its terms"
                     + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));
             case Command.SilenceNoted(var node, _, var silence, _) ->
-                node(node, "has not come back within the grace of " + Durations.text(silence));
+                node(node, silence.equals(Graces.SWITCHED_OFF)
+                        ? "is off, as its fence device reports, so it needs no grace"
+                        : "has not come back within the grace of " + Durations.text(silence));
             case Command.AllowanceAsked(var node, _, var length, _) -> node(node, length.isZero()
                     ? "can take its resources down within the usual time again"
                     : "needs " + Durations.text(length)
@@ -121,10 +124,11 @@ public final class EntryEvents {
     private void lost(Command.NodeLost lost) {
         var text = "node " + lost.node() + " is lost: " + lost.why();
         var detection = Owners.timings(entry.before().configuration()).failureDetection();
-        var known = entry.before().nodes().get(lost.node());
         // The services of a restarting node run on while its daemon is silent.
-        var silence = SilenceText.length(lost.why())
-                .filter(_ -> known != null && known.presence() != NodeStatus.Presence.RESTARTING);
+        var silence = Optional.ofNullable(entry.before().nodes().get(lost.node()))
+                .filter(known -> known.presence() != NodeStatus.Presence.RESTARTING)
+                .flatMap(known -> SilenceText.length(lost.why(),
+                        Durations.longer(detection, Duration.between(known.since(), lost.at()))));
         events.add(event(Kind.NODE_LOST, text).on(lost.node())
                 .with(Fact.UNNOTICED, Durations.text(silence.orElse(detection))));
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ final class OpenIncident {
 
     /** The DC reacts to a failure within this time. A later transition has another cause. */
     private static final Duration ANSWER = Duration.ofSeconds(10);
+    /** A node that hears nothing can still join, and is then lost again within this time. */
+    private static final Duration ONE_LOSS = Duration.ofSeconds(10);
+
     /** An incident without an outage closes after this time without an event. */
     private static final Duration QUIET = Duration.ofMinutes(10);
     /** The limit of events in a timeline. Beyond it, events are dropped from the middle. */
@@ -41,6 +45,9 @@ final class OpenIncident {
     private final Map<String, Instant> downSince = new LinkedHashMap<>();
     /** The node that is lost or could not be fenced, until it is back or confirmed dead. */
     private String absent;
+
+    /** The log index at which the lost node was lost once more. */
+    private OptionalLong lostAgainAt = OptionalLong.empty();
     private boolean awaitsAnswer = true;
     private long answer = -1;
     private int omitted;
@@ -67,13 +74,25 @@ final class OpenIncident {
         return cause.kind() == Kind.NODE_LOST ? "" : cause.resource();
     }
 
-    /** Takes a second report of its own loss, and says whether that is one. */
+    /** Takes a second report of its own loss, or a quick repetition of it, and says whether that is one. */
     boolean absorbs(HistoryEvent loss) {
-        boolean isSame = !isCutOff && accounts.takes(loss);
+        boolean isSame = !isCutOff && (accounts.takes(loss) || takesRepetition(loss));
         if (isSame && !timeline.getLast().equals(loss)) {
             add(loss);
         }
         return isSame;
+    }
+
+    private boolean takesRepetition(HistoryEvent loss) {
+        if (cause.kind() != Kind.NODE_LOST || !cause.node().equals(loss.node()) || isDrill()
+                || !loss.fact(Fact.DRILL).isEmpty() || !loss.fact(Fact.SINCE).isEmpty()
+                || Duration.between(cause.at(), loss.at()).abs().compareTo(ONE_LOSS) > 0) {
+            return false;
+        }
+        lostAgainAt = OptionalLong.of(loss.index());
+        absent = loss.node();
+        awaitsAnswer = true;
+        return true;
     }
 
     boolean isDrill() {
@@ -170,7 +189,8 @@ final class OpenIncident {
                 }
             }
             case DOWN -> {
-                if (recovering.contains(resource) || accounts.isFromALoss(event)) {
+                if (recovering.contains(resource) || accounts.isFromALoss(event)
+                        || lostAgainAt.equals(OptionalLong.of(event.index()))) {
                     recovering.add(resource);
                     downSince.putIfAbsent(resource, event.at());
                 }

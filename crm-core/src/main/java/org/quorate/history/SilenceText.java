@@ -22,11 +22,16 @@ public final class SilenceText {
                 .stream().map(NodeName::value).sorted().collect(Collectors.joining(" and "));
     }
 
-    /** Empty for any other reason. */
-    static Optional<Duration> length(String why) {
+    /**
+     * Empty for any other reason.
+     *
+     * @param most the time since the node joined; a voter that has not heard it since counts from its own
+     *     start
+     */
+    static Optional<Duration> length(String why, Duration most) {
         var words = LENGTH.matcher(why);
         return words.lookingAt()
-                ? Optional.of(Duration.ofMillis(Long.parseLong(words.group(1))))
+                ? Optional.of(Duration.ofMillis(Math.min(Long.parseLong(words.group(1)), most.toMillis())))
                 : Optional.empty();
     }
 }

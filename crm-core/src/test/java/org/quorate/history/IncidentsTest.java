@@ -152,6 +152,7 @@ class IncidentsTest {
     void anOutageCountsFromTheLastHeartbeatHoweverLateTheLogLearnsOfIt() {
         var why = SilenceText.of(new TreeMap<>(
                 Map.of(Story.n("n2"), Duration.ofMinutes(4), Story.n("n3"), Duration.ofMinutes(15))));
+        past.now = past.now.plus(Duration.ofHours(1));
         past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), why, past.tick()));
         past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
         past.run(start("n2", 1, "db"));
@@ -213,5 +214,49 @@ class IncidentsTest {
         }
 
         assertThat(incidents(past.events())).extracting(Incident::isDrill).containsExactly(true, false);
+    }
+
+    private Command.NodeJoined join(String node) {
+        var plain = Story.joined(node, 2, Story.UPGRADED);
+        return new Command.NodeJoined(plain.node(), plain.incarnation(), plain.life(), plain.traits(),
+                past.tick());
+    }
+
+    /** A voter that has never heard an incarnation reports the time since its own start. */
+    private void loseUnheard(String node) {
+        past.apply(new Command.NodeLost(Story.n(node), Story.i(2),
+                SilenceText.of(new TreeMap<>(Map.of(Story.n("n3"), Duration.ofDays(9)))), past.tick()));
+    }
+
+    /** A node that hears nothing can still send its request to join. */
+    @Test
+    void aNodeThatRejoinsAndIsLostAtOnceHasOneIncident() {
+        past.apply(join("n1"));
+        loseUnheard("n1");
+        past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(2), Story.ORIGIN, past.tick()));
+        past.run(start("n2", 1, "db"));
+
+        assertThat(outages(only())).containsExactly("db 300 RECOVERED n2");
+        assertThat(only().timeline()).anyMatch(event -> event.text().contains("confirmed"));
+    }
+
+    @Test
+    void aSecondLossSoonAfterTheRecoveryAddsItsOutage() {
+        past.apply(join("n1"));
+        past.run(Story.probe("n1", 2, "db"));
+        loseUnheard("n1");
+
+        assertThat(outages(only())).containsExactly("db 100 RECOVERED n1", "db 0 NOT_YET");
+    }
+
+    @Test
+    void aLaterLossIsAnotherIncidentWhoseSilenceBeginsNoEarlierThanTheJoin() {
+        past.apply(join("n2"));
+        past.now = past.now.plusMillis(19_900);
+        loseUnheard("n2");
+
+        assertThat(incidents(past.events()))
+                .extracting(incident -> incident.cause().fact(HistoryEvent.Fact.UNNOTICED))
+                .containsExactly("", "20s");
     }
 }
