@@ -15,7 +15,8 @@ import org.quorate.model.Resource.Primitive;
 public final class FencingProof {
 
     private static final String UNREAD_DISK = "only writes a request to a disk, which Quorate does not read";
-    private static final String RESET_CABLE = "only pulses a reset cable, and succeeds also if that is unplugged";
+    private static final String RESET_CABLE = "only pulses a reset cable, and succeeds also if that is"
+            + " unplugged";
 
     private static final Map<String, String> AGENTS = Map.of(
             "fence_sbd", UNREAD_DISK,
