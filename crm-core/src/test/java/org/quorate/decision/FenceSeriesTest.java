@@ -2,10 +2,13 @@ package org.quorate.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.quorate.model.ResourceId;
+import org.quorate.state.Command;
 
 class FenceSeriesTest {
 
@@ -86,5 +89,19 @@ class FenceSeriesTest {
         cluster.cleanUp("db");
 
         assertThat(cluster.settle()).hasSize(2);
+    }
+
+    @Test
+    void aStartOfTheDeviceBeginsAFirstSeries() {
+        var cluster = refusing("property fencing-max-attempts=2");
+        cluster.settle();
+        pauses(cluster, 2);
+        cluster.pass(Duration.ofMillis(100));
+
+        cluster.apply(new Command.RestartResource("restart", new ResourceId("p1"), cluster.now()));
+
+        assertThat(cluster.settle()).containsExactly("stop p1 n2", "start p1 n2", "fence n1 p1",
+                "fence n1 p1");
+        assertThat(cluster.sleep()).hasSeconds(1);
     }
 }
