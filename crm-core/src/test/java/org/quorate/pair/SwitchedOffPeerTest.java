@@ -66,7 +66,7 @@ class SwitchedOffPeerTest extends PairFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"property maintenance-mode=true", "primitive power stonith:fence_kdump",
+    @ValueSource(strings = {"property maintenance-mode=true", "primitive power stonith:fence_vmware_rest",
             "primitive power stonith:fence_virsh params missing_as_off=1",
             "fencing_topology n2: power,other"})
     void nothingIsAskedWith(String statement) {

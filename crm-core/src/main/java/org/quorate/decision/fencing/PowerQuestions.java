@@ -22,14 +22,13 @@ import org.quorate.state.NodeStatus;
 public final class PowerQuestions {
 
     /**
-     * The agents whose {@code status} is the machine's own power, as its hypervisor or controller knows it.
+     * The agents whose {@code status} is the machine's own power, by the source of fence-agents 4.12. Those
+     * for VMware call a suspended machine off, and fence_rhevm one whose state it cannot read.
      */
     private static final Set<String> REPORTING = Set.of("fence_aliyun", "fence_aws", "fence_azure_arm",
-            "fence_gce",
-            "fence_openstack", "fence_pve", "fence_rhevm", "fence_vbox", "fence_virsh", "fence_vmware_rest",
-            "fence_vmware_soap", "fence_xenapi", "fence_ipmilan", "fence_ipmilanplus", "fence_idrac",
-            "fence_ilo3",
-            "fence_ilo4", "fence_ilo5", "fence_imm", "fence_redfish");
+            "fence_gce", "fence_openstack", "fence_pve", "fence_vbox", "fence_virsh", "fence_xenapi",
+            "fence_ipmilan", "fence_ipmilanplus", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5",
+            "fence_imm", "fence_redfish");
 
     /** With these parameters "off" can mean something else. */
     private static final List<String> DISTORTING = List.of("missing_as_off", "network_fencing",
