@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.executor.AlertRunner;
@@ -72,13 +73,7 @@ public final class Alerts implements AutoCloseable {
     public void fencingFailed(ClusterState state, String peer, boolean isRepeated) {
         var event = Map.of("kind", "fencing", "node", peer, "task", "off", "rc", "1", "desc",
                 "fence " + peer + " from " + self + ": failed");
-        Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event)).forEach(alert -> {
-            var variables = named(event, state);
-            if (isRepeated && alert.takesIncidents()) {
-                variables.put("detail", "1");
-            }
-            runner.tell(alert, variables, Instant.now());
-        });
+        tell(state, event, alert -> isRepeated && alert.takesIncidents());
     }
 
     private void tell(Alert alert, Map<String, String> event, AppliedEntry entry) {
@@ -90,8 +85,17 @@ public final class Alerts implements AutoCloseable {
     }
 
     private void tell(ClusterState state, Map<String, String> event) {
-        Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event))
-                .forEach(alert -> runner.tell(alert, named(event, state), Instant.now()));
+        tell(state, event, _ -> false);
+    }
+
+    private void tell(ClusterState state, Map<String, String> event, Predicate<Alert> isDetailFor) {
+        Alert.of(state.configuration()).stream().filter(alert -> alert.wants(event)).forEach(alert -> {
+            var variables = named(event, state);
+            if (isDetailFor.test(alert)) {
+                variables.put("detail", "1");
+            }
+            runner.tell(alert, variables, Instant.now());
+        });
     }
 
     private Map<String, String> named(Map<String, String> event, ClusterState state) {

@@ -92,7 +92,7 @@ public final class Shots {
         var timeout = ClusterOptions.of(configuration).fencing().timeout();
         var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
         boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
-                || switches.isEmpty() || switches.stream().anyMatch(Shots::leavesOff);
+                || switches.stream().anyMatch(Shots::leavesOff);
         boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
         var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, peer.value(),
                 timeout, Duration.ZERO);
