@@ -40,9 +40,10 @@ public final class Maintenance {
         if (!state.hasGraces()) {
             return Optional.empty();
         }
-        var family = owner.terms().newest().filter(terms -> terms.guard() == Guard.UNMANAGED).isPresent()
-                ? new Families(state.configuration()).of(id)
-                : List.of(id);
+        // The terms of an earlier incarnation stand still until its probe, while those of its family go on.
+        boolean sharesTerms = !owner.incarnation().equals(state.incarnation(owner.node()))
+                || owner.terms().newest().filter(terms -> terms.guard() == Guard.UNMANAGED).isPresent();
+        var family = sharesTerms ? new Families(state.configuration()).of(id) : List.of(id);
         return family.stream().filter(member -> state.configuration().primitive(member)
                 .filter(primitive -> leavesAlone(state, attributes.options(primitive), owner.node()))
                 .isPresent())

@@ -217,6 +217,18 @@ class TermsChangesTest {
     }
 
     @Test
+    void anOwnerThatWasNotProbedSinceARestartIsShieldedByItsFamily() {
+        story.crm("primitive web ocf:quorate:Dummy", "group both db web").started("n1", 1, "db")
+                .apply(Story.joined("n1", 2, Story.UPGRADED));
+
+        story.crm("primitive web ocf:quorate:Dummy meta is-managed=false").apply(lost("n1", 2));
+
+        assertThat(Maintenance.shielding(story.state(),
+                new EffectiveAttributes(story.state().configuration(), NOON),
+                r("db"), story.owner("db", "n1"))).contains(r("web"));
+    }
+
+    @Test
     void onlyWhatIsKeptOrUnmanagedOutlastsEveryLease() {
         assertThat(Guard.values()).filteredOn(guard -> !guard.stopsWithoutLease())
                 .containsExactly(Guard.KEEP, Guard.UNMANAGED);
