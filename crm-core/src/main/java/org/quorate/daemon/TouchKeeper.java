@@ -21,7 +21,7 @@ final class TouchKeeper {
 
     private final Control control;
     private final Supplier<Reach> reach;
-    private volatile LapseTally tally = LapseTally.NONE;
+    private volatile LapseTally tally = LapseTally.startedAt(Instant.now());
     private volatile boolean closing;
 
     TouchKeeper(Control control, Supplier<Reach> reach) {

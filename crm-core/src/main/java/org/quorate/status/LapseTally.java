@@ -23,15 +23,21 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
     /** A node offers its results again within 5 s. */
     private static final int CATCHING_UP_LOOKS = 7;
 
-    public static final LapseTally NONE = new LapseTally(Map.of(), -1, -1,
-            new Seen(CATCHING_UP_LOOKS, Instant.EPOCH), new Seen(0, Instant.EPOCH));
-
     /** One sign. */
     public record Seen(long looks, Instant since) {
 
         Seen again() {
             return new Seen(looks + 1, since);
         }
+    }
+
+    /**
+     * A new daemon cannot know for how long a trouble has lasted, so it is out of touch until a look shows
+     * otherwise.
+     */
+    public static LapseTally startedAt(Instant now) {
+        return new LapseTally(Map.of(), -1, -1, new Seen(CATCHING_UP_LOOKS, now),
+                new Seen(Look.PASSING_LOOKS, now));
     }
 
     /** To be called once in {@link Look#INTERVAL}. */

@@ -54,7 +54,7 @@ class LapsesTest {
     private final List<String> alerts = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private boolean hasDc = true;
-    private LapseTally tally = LapseTally.NONE;
+    private LapseTally tally = LapseTally.startedAt(Instant.EPOCH).after(look());
     private LapseAlarm alarm = LapseAlarm.NONE;
 
     private Look look() {
@@ -104,6 +104,17 @@ class LapsesTest {
         assertThat(after(1).level()).isEqualTo(Level.OK);
         after(5);
         assertThat(alerts).containsExactly("2 node n1 knows no DC; see crm status", "0 healthy again");
+    }
+
+    @Test
+    void aNewDaemonIsNotHealthyUntilItHasHeardEveryMember() {
+        heard.clear();
+        tally = LapseTally.startedAt(now);
+
+        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        heard.put(N2, Duration.ZERO);
+        assertThat(after(0).level()).isEqualTo(Level.OK);
+        assertThat(alerts).isEmpty();
     }
 
     @Test

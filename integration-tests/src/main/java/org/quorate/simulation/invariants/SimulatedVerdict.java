@@ -41,10 +41,11 @@ final class SimulatedVerdict implements ClusterView {
     private final SimulatedDaemon daemon;
     /** For how many looks the log has had no way to each peer and back. */
     private final Map<NodeName, Integer> cutFor = new HashMap<>();
-    private LapseTally tally = LapseTally.NONE;
+    private LapseTally tally;
 
     SimulatedVerdict(SimulatedDaemon daemon) {
         this.daemon = daemon;
+        tally = LapseTally.startedAt(daemon.wall());
     }
 
     /** To be called once in {@link Look#INTERVAL}. */
