@@ -28,12 +28,18 @@ public final class OkIsTrue implements Invariant {
     /** Since when each wrong has lasted, by its words. */
     private final SortedMap<String, Long> wrongs = new TreeMap<>();
     private final Map<SimulatedDaemon, SimulatedVerdict> statuses = new HashMap<>();
+    private long changes;
     private long nextCheck = Scenario.BOOT;
     private long nextLook = Scenario.BOOT;
 
     @Override
     public void afterStep(World world) {
         long now = world.agenda().now();
+        if (!wrongs.isEmpty() && changes != world.changes()) {
+            // A service can run between two checks.
+            changes = world.changes();
+            wrongs.keySet().retainAll(wrongs(world));
+        }
         if (now < nextCheck) {
             return;
         }
