@@ -2,11 +2,11 @@ package org.quorate.agent;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import org.quorate.agent.FenceDevice.Cover;
 import org.quorate.agent.FenceDevice.HostCheck;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.Durations;
 
 /** Validates the configuration of a fence device: its targets, its delays and its parameter values. */
@@ -23,9 +23,7 @@ final class DeviceCheck {
     private DeviceCheck(Primitive primitive, AgentMetadata metadata) {
         this.primitive = primitive;
         this.metadata = metadata;
-        var parameters = new TreeMap<String, String>();
-        primitive.params().reversed().forEach(set -> parameters.putAll(set.values()));
-        this.device = new FenceDevice(primitive.id().value(), primitive.agent().type(), parameters);
+        this.device = FenceDevice.of(primitive);
     }
 
     static PrimitiveCheck.Findings check(Primitive primitive, AgentMetadata metadata) {
@@ -33,6 +31,10 @@ final class DeviceCheck {
         check.lines();
         check.hosts();
         check.delays();
+        if (primitive.agent().equals(WitnessAgents.OWN)) {
+            WitnessSettings.problem(check.device)
+                    .ifPresent(why -> check.problems.add(new Problem("primitive " + primitive.id(), why)));
+        }
         return new PrimitiveCheck.Findings(check.problems, check.warnings);
     }
 

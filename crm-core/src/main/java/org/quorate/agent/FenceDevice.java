@@ -10,6 +10,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.model.AgentName;
+import org.quorate.model.Resource.Primitive;
 
 /**
  * A configured fence device: a resource of class stonith. Pacemaker's {@code pcmk_*} parameters say which
@@ -30,6 +31,13 @@ public record FenceDevice(String id, String agent, SortedMap<String, String> par
         if (AgentName.parse("stonith:" + agent).isEmpty()) {
             throw new IllegalArgumentException("not a fence agent: '" + agent + "'");
         }
+    }
+
+    /** The device with all its sets of parameters, whatever their rules. */
+    public static FenceDevice of(Primitive primitive) {
+        var parameters = new TreeMap<String, String>();
+        primitive.params().reversed().forEach(set -> parameters.putAll(set.values()));
+        return new FenceDevice(primitive.id().value(), primitive.agent().type(), parameters);
     }
 
     /** Translates the fence agents' own {@code action=off} into {@code pcmk_reboot_action=off}. */

@@ -66,6 +66,9 @@ public final class CommandCodec {
                 fields("allowance-asked", at).put("node", node.value())
                         .put("incarnation", incarnation.value())
                         .put("length", Values.nanos(length)).done();
+            case Command.WitnessReported(var node, var incarnation, var standing, var at) ->
+                fields("witness-reported", at).put("node", node.value())
+                        .put("incarnation", incarnation.value()).putAll(WitnessJson.json(standing)).done();
             case Command.AdoptTransition(var transition, var at) -> fields("adopt-transition", at)
                     .put("transition", TransitionJson.json(transition)).done();
             case Command.ActionResult result -> json(result);
@@ -190,6 +193,8 @@ public final class CommandCodec {
                     Values.nanos(in, "silence"), at);
             case "allowance-asked" -> new Command.AllowanceAsked(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "length"), at);
+            case "witness-reported" -> new Command.WitnessReported(Values.node(in, "node"),
+                    Values.incarnation(in, "incarnation"), WitnessJson.standing(in), at);
             case "adopt-transition" ->
                 new Command.AdoptTransition(TransitionJson.transition(in.field("transition")), at);
             case "action-result" -> result(in);

@@ -12,6 +12,7 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.WitnessStanding;
 
 /** Encodes the status of a node. */
 final class NodeStatusJson {
@@ -33,6 +34,9 @@ final class NodeStatusJson {
                 .put("featureLevel", traits.featureLevel())
                 .putUnlessEmpty("machine", traits.boot().machine())
                 .putUnlessEmpty("boot", traits.boot().id()).putUnlessEmpty("version", traits.version());
+        if (!traits.witness().equals(WitnessStanding.NONE)) {
+            fields.put("witness", WitnessJson.json(traits.witness()));
+        }
         return traits.resetTakes().isZero()
                 ? fields.done()
                 : fields.put("resetTakes", Values.nanos(traits.resetTakes())).done();
@@ -49,6 +53,7 @@ final class NodeStatusJson {
         return new Traits(in.field("kind").word(Kind.class), in.field("isolation").word(Isolation.class),
                 in.count("featureLevel"), new Boot(in.text("machine", ""), in.text("boot", "")),
                 in.has("resetTakes") ? Values.nanos(in, "resetTakes") : Duration.ZERO,
-                in.text("version", ""));
+                in.text("version", ""),
+                in.maybe("witness").map(WitnessJson::standing).orElse(WitnessStanding.NONE));
     }
 }

@@ -30,6 +30,7 @@ import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
 import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.Witnesses;
 
 /**
  * Encodes snapshots of the state. Equal states have equal bytes. Top-level fields of a newer version are
@@ -45,6 +46,8 @@ public final class StateCodec {
     private static final int FORMAT_OF_PAIRS = 3;
     /** The format of a state in which a node has more time than the isolation budget. */
     private static final int FORMAT_OF_ALLOWANCES = 4;
+    /** The format of a state in which a node has reported about a witness. */
+    private static final int FORMAT_OF_WITNESSES = 5;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -108,6 +111,9 @@ public final class StateCodec {
     }
 
     private static int format(ClusterState state) {
+        if (Witnesses.areInUse(state)) {
+            return FORMAT_OF_WITNESSES;
+        }
         if (Allowances.areInUse(state)) {
             return FORMAT_OF_ALLOWANCES;
         }
@@ -173,9 +179,9 @@ public final class StateCodec {
     }
 
     private static void checkFormat(JsonAt format) {
-        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_ALLOWANCES) {
+        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_WITNESSES) {
             throw format
-                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_ALLOWANCES + ", not "
+                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_WITNESSES + ", not "
                             + format.whole());
         }
     }

@@ -32,6 +32,7 @@ import org.quorate.daemon.loop.JoinRecord;
 import org.quorate.daemon.loop.Loop;
 import org.quorate.daemon.loop.PairKeeper;
 import org.quorate.daemon.loop.QuorumLossRecord;
+import org.quorate.daemon.loop.WitnessKeeper;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.process.RunLock;
@@ -42,6 +43,10 @@ import org.quorate.daemon.settings.ExecutorSetUp;
 import org.quorate.daemon.settings.KeptDetection;
 import org.quorate.daemon.settings.PeerLines;
 import org.quorate.daemon.settings.VoterAddresses;
+import org.quorate.daemon.witness.DutyFile;
+import org.quorate.daemon.witness.WitnessProbes;
+import org.quorate.daemon.witness.WitnessStore;
+import org.quorate.daemon.witness.WitnessStores;
 import org.quorate.dc.DcState;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.executor.folders.ExecutorSettings;
@@ -57,6 +62,7 @@ import org.quorate.membership.Owner;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
+import org.quorate.membership.setup.VoterMarker;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeEvent;
 import org.quorate.state.Voters;
@@ -90,6 +96,7 @@ final class Daemon implements AutoCloseable {
     private final Loop loop;
     private final DcLoop dc;
     private final PairKeeper pair;
+    private final WitnessKeeper witness;
     private final Control control;
     private final ApiServer api;
     private final Ports ports;
@@ -130,7 +137,9 @@ final class Daemon implements AutoCloseable {
         var vault = new ClusterVault(() -> keys.held().sealingSecrets());
         executor = openExecutor(settings, vault, sink);
         machine = new MachineChecks(settings);
-        inquiries = new InquiryDesk(life, executor.validations(), this::findings, this::log);
+        var stores = witnessStores(settings, vault);
+        inquiries = new InquiryDesk(life, executor.validations(), new WitnessProbes(stores), this::findings,
+                this::log);
         history = HistoryStore.open(settings.folders().data().resolve("history"), InstantSource.system());
         alerts = new Alerts(settings.cluster(), settings.node(), life, executor.alerts());
         var drills = new Drills(life, settings.folders(), executor.processes());
@@ -141,21 +150,18 @@ final class Daemon implements AutoCloseable {
         guardian = guardians.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
+        var self = self();
+        witness = witnessKeeper(self, stores);
         voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
         executor.tell(attributes);
         var inbox = new AtomicReference<Inbox>(_ -> {});
         Inbox toLoop = event -> inbox.get().accept(event);
-        var endings = new Endings(executor, guardian::orders, replicated::current, toLoop);
-        executor.relyOn(watchdog, endings::need);
-        executor.escapes().tell(endings::escaped);
         effects = new Effects(settings.node(), replicated,
                 new Effects.Parts(membership, executor, guardian,
-                        new Isolator(executor, membership.clock(), toLoop), endings,
-                        joinGate(),
-                        toLoop));
+                        new Isolator(executor, membership.clock(), toLoop), endings(toLoop), joinGate(),
+                        toLoop, witness::fence));
         sink.set(effects);
-        var self = self();
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
                 () -> keys.held().keyring().restricted());
@@ -183,6 +189,31 @@ final class Daemon implements AutoCloseable {
             CgroupMount.provide(settings.folders().run());
         }
         return LocalExecutor.open(ExecutorSetUp.of(settings), vault, reportsTo(sink));
+    }
+
+    private static WitnessStores witnessStores(DaemonSettings settings, ClusterVault vault)
+            throws LogStartFailed {
+        var folders = settings.folders();
+        return new WitnessStores(
+                new WitnessStore.Signer(VoterMarker.read(folders.data()).cluster().toString(),
+                        settings.node(), BootNames.read().id()),
+                vault,
+                folders.program().resolve("lib/witness-disk.pl"), Path.of("/etc"));
+    }
+
+    /** It starts at once, because an inherited deadline is running. */
+    private WitnessKeeper witnessKeeper(LocalState.Self self, WitnessStores stores) throws IOException {
+        var keeper = new WitnessKeeper(self, new WitnessKeeper.Parts(replicated, membership, watchdog, stores,
+                new DutyFile(settings.folders().run())));
+        keeper.start();
+        return keeper;
+    }
+
+    private Endings endings(Inbox toLoop) throws IOException {
+        var endings = new Endings(executor, guardian::orders, replicated::current, toLoop);
+        executor.relyOn(watchdog, endings::need);
+        executor.escapes().tell(endings::escaped);
+        return endings;
     }
 
     private void followGuardian(Inbox toLoop) {
@@ -329,6 +360,7 @@ final class Daemon implements AutoCloseable {
         api.close();
         control.invitations().close();
         control.keys().close();
+        witness.close();
         pair.close();
         voterKeeper.close();
         attributes.close();
@@ -352,7 +384,8 @@ final class Daemon implements AutoCloseable {
         private Set<Owner> watched = Set.of();
 
         private final MembershipRouter router = new MembershipRouter(settings.node(), replicated, history,
-                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects, alerts));
+                new MembershipRouter.Receivers(loop, dc, control, voterKeeper, pair, effects, alerts,
+                        witness));
 
         /**
          * Called by the log's thread, and once by the starting thread. The two may race, so each call reads
@@ -369,6 +402,7 @@ final class Daemon implements AutoCloseable {
             peerLines.update(newest);
             voterKeeper.update();
             pair.update();
+            witness.update();
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
             var members = MembershipFacts.members(newest);

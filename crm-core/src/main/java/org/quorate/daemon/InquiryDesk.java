@@ -14,7 +14,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Objection;
+import org.quorate.agent.WitnessProbe;
 import org.quorate.codec.CommandCodec;
+import org.quorate.daemon.witness.WitnessProbes;
 import org.quorate.executor.operations.Validations;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Submission;
@@ -37,12 +39,15 @@ final class InquiryDesk {
      * @param life names this run of the daemon, so that a later run ignores replayed inquiries
      * @param machine answers an inquiry without calls
      */
-    InquiryDesk(String life, Validations validations, Supplier<List<String>> machine,
+    InquiryDesk(String life, Validations validations, WitnessProbes witness, Supplier<List<String>> machine,
             Supplier<AgreedLog> log) {
         this.life = life;
         objections = calls -> calls.isEmpty()
                 ? machine.get().stream().map(why -> new Objection("", Objection.Kind.INVALID, why)).toList()
-                : validations.of(calls);
+                : WitnessProbe.of(calls.getFirst())
+                        .map(probe -> witness.take(probe)
+                                .map(why -> new Objection("", Objection.Kind.INVALID, why)).stream().toList())
+                        .orElseGet(() -> validations.of(calls));
         this.log = log;
         awaited = new ConcurrentHashMap<>();
     }

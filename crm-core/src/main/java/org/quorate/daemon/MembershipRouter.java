@@ -10,6 +10,7 @@ import org.quorate.daemon.loop.DcLoop;
 import org.quorate.daemon.loop.Effects;
 import org.quorate.daemon.loop.Loop;
 import org.quorate.daemon.loop.PairKeeper;
+import org.quorate.daemon.loop.WitnessKeeper;
 import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.daemon.replica.VoterKeeper;
 import org.quorate.dc.DcEvent;
@@ -44,7 +45,7 @@ final class MembershipRouter {
 
     /** The parts that react to membership events. */
     record Receivers(Loop loop, DcLoop dc, Control control, VoterKeeper voterKeeper, PairKeeper pair,
-            Effects effects, Alerts alerts) {}
+            Effects effects, Alerts alerts, WitnessKeeper witness) {}
 
     MembershipRouter(NodeName self, ReplicatedState replicated, HistoryStore history, Receivers to) {
         this.self = self;
@@ -86,9 +87,11 @@ final class MembershipRouter {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 to.loop().offer(new NodeEvent.LeaseHeld(mine, until, lease));
                 lastLease = lease;
+                to.witness().renewed(until, lease);
                 if (!isQuorate) {
                     isQuorate = true;
                     to.control().quorate(true);
+                    to.witness().update();
                     to.pair().update();
                     record(HistoryEvent.Kind.QUORUM_HELD, " has quorum");
                 }
@@ -119,7 +122,10 @@ final class MembershipRouter {
             }
             case MembershipEvent.ContactLost(var since) ->
                 LOG.warn("contact with a majority lost since={}ms", since.toMillis());
-            case MembershipEvent.TakeoverCleared(var question) -> to.effects().takeoverCleared(question);
+            case MembershipEvent.TakeoverCleared(var question) -> {
+                to.effects().takeoverCleared(question);
+                to.witness().takeoverCleared(question);
+            }
             case MembershipEvent.Notice(var text) -> LOG.warn("{}", text);
             case MembershipEvent.LogFailed(var why) -> to.loop().mustEnd("the log failed: " + why);
         }

@@ -24,8 +24,10 @@ import org.quorate.state.Progress;
 import org.quorate.state.Refusals;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
+import org.quorate.state.WitnessStanding;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Transition;
 import org.quorate.state.work.Work;
@@ -80,6 +82,7 @@ public final class EntryEvents {
                     ? "can take its resources down within the usual time again"
                     : "needs " + Durations.text(length)
                             + " more to take its resources down, and takeovers wait for that");
+            case Command.WitnessReported(var node, _, var standing, _) -> witnessed(node, standing);
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
             case Command.AdoptTransition(var transition, _) -> adopted(transition);
@@ -298,5 +301,19 @@ public final class EntryEvents {
 
     private HistoryEvent event(Kind kind, String text) {
         return HistoryEvent.of(entry.index(), entry.command().at(), kind, text);
+    }
+
+    private void witnessed(NodeName node, WitnessStanding standing) {
+        var before = Witnesses.standing(entry.before(), node);
+        if (!standing.fault().equals(before.fault())) {
+            node(node,
+                    standing.fault().isEmpty()
+                            ? "has no more trouble with the witness"
+                            : "has trouble with the witness: " + standing.fault());
+        }
+        if (standing.hasSubmitted() != before.hasSubmitted()) {
+            routine("node " + node + (standing.hasSubmitted() ? " submits to" : " withdraws from")
+                    + " the witness");
+        }
     }
 }

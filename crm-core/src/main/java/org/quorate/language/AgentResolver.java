@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.model.AgentName;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.Suggestion;
 import org.quorate.model.validation.UnusableAgents;
 
@@ -117,7 +118,8 @@ public final class AgentResolver {
         boolean isService = name.standard().equals("service") && known.stream().anyMatch(
                 agent -> agent.type().equals(name.type())
                         && List.of("lsb", "systemd").contains(agent.standard()));
-        if (known.isEmpty() || known.contains(name) || isService || isUnit(name)) {
+        if (known.isEmpty() || known.contains(name) || WitnessAgents.include(name) || isService
+                || isUnit(name)) {
             return List.of();
         }
         return List.of("there is no agent '" + name + "' here" + UnusableAgents.hint(name, known));

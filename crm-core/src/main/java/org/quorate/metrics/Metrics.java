@@ -3,10 +3,13 @@ package org.quorate.metrics;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.quorate.history.Failovers;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Vitals;
+import org.quorate.model.WitnessAgents;
 import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.Progress;
 import org.quorate.state.ownership.Owners;
 import org.quorate.status.Assessment;
@@ -45,6 +48,7 @@ public record Metrics(ClusterStatus status, Outlook outlook, ClusterState state,
                 .sample(source.configurationVersion());
         heartbeats(out);
         failovers(out);
+        witness(out);
         certificate.ifPresent(valid -> {
             out.gauge("quorate_certificate_start_timestamp_seconds",
                     "When this node's certificate became valid").sample(valid.from().getEpochSecond());
@@ -97,5 +101,19 @@ public record Metrics(ClusterStatus status, Outlook outlook, ClusterState state,
             out.gauge("quorate_last_failover_outage_seconds", "How long it interrupted services")
                     .seconds(last.outage());
         });
+    }
+
+    private void witness(Exposition out) {
+        if (WitnessAgents.in(state.configuration()).isEmpty()) {
+            return;
+        }
+        var members = new TreeMap<>(state.nodes());
+        members.values().removeIf(node -> !node.isMember() || node.traits().kind() != NodeStatus.Kind.NODE);
+        out.gauge("quorate_witness_submitted", "Whether the witness can fence that member");
+        members.forEach((node, known) -> out.sample(Exposition.bit(known.traits().witness().hasSubmitted()),
+                "member", node.value()));
+        out.gauge("quorate_witness_reachable", "Whether that member can read the witness");
+        members.forEach((node, known) -> out.sample(Exposition.bit(known.traits().witness().reaches()),
+                "member", node.value()));
     }
 }

@@ -14,12 +14,13 @@ import org.quorate.model.Resource.Primitive;
  */
 public final class FencingProof {
 
-    private static final String UNREAD_DISK = "only writes a request to a disk, which Quorate does not read";
+    private static final String UNREAD_DISK = "only writes a request, which binds no node that has "
+            + "not submitted to it as a witness";
     private static final String RESET_CABLE = "only pulses a reset cable, and succeeds also if that is"
             + " unplugged";
 
     private static final Map<String, String> AGENTS = Map.of(
-            "fence_sbd", UNREAD_DISK,
+            "fence_sbd", UNREAD_DISK, "witness", UNREAD_DISK,
             "fence_rcd_serial", RESET_CABLE,
             "fence_crosslink", "turns nothing off, and takes a missing answer to a ping for death",
             "fence_heuristics_ping", "only tests the network of the node that runs it",

@@ -6,6 +6,7 @@ import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.ownership.Witnesses;
 
 /** Joins the cluster, each time with a new incarnation. */
 final class Joining {
@@ -33,6 +34,10 @@ final class Joining {
             return;
         }
         if (step.now.bootNanos() < joining.notBefore()) {
+            return;
+        }
+        if (Witnesses.isBarred(step.cluster(), step.self(), step.state.self().traits().boot())) {
+            refused(step);
             return;
         }
         var next = new Incarnation(known == null ? 1 : known.incarnation().value() + 1);

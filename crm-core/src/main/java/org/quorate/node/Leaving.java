@@ -18,6 +18,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.TermsChanges;
+import org.quorate.state.ownership.Witnesses;
 
 /**
  * Shuts a node down cleanly. It asks to leave, waits until its resources have moved, reports that and exits.
@@ -169,9 +170,13 @@ public final class Leaving {
         return carries && staying <= voters.size() / 2;
     }
 
-    /** The owners that this node's exit leaves without quorum must have their longer terms first. */
+    /**
+     * The nodes that this node's exit leaves without quorum must first have their longer terms, and be free
+     * of the witness.
+     */
     static boolean awaitsTerms(NodeStep step) {
-        return Graces.isQuorumGivenUp(step.cluster()) && !TermsChanges.awaited(step.cluster()).isEmpty();
+        return (Graces.isQuorumGivenUp(step.cluster()) && !TermsChanges.awaited(step.cluster()).isEmpty())
+                || !Witnesses.withdrawing(step.cluster(), step.now.wall()).isEmpty();
     }
 
     /** What an earlier incarnation left running is not among the holdings until it has been probed. */

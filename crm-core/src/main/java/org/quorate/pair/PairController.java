@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.quorate.decision.fencing.FenceSeries;
 import org.quorate.decision.fencing.PowerQuestions;
+import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
 import org.quorate.model.text.Durations;
@@ -228,7 +229,9 @@ public final class PairController {
             stage = new Stage.Shooting(log, shot, closed.epoch());
             effects.add(new PairEffect.Say(
                     waiting + ", after a silence of " + timers.watched(now).toMillis() + " ms"));
-            effects.add(new PairEffect.Shoot(shot.off()));
+            effects.add(log.isWitness(shot)
+                    ? new PairEffect.Condemn(WitnessOrder.inPair(log.states(), peer).orElseThrow())
+                    : new PairEffect.Shoot(shot.off()));
         } else {
             reopen(List.of());
         }

@@ -3,6 +3,7 @@ package org.quorate.pair;
 import java.time.Duration;
 import java.util.SortedMap;
 import org.quorate.agent.FenceOrder;
+import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.Lineage;
 import org.quorate.state.Command;
 
@@ -23,6 +24,9 @@ public sealed interface PairEffect {
 
     /** Turn the peer off; answer with {@link PairEvent.ShotEnded}. */
     record Shoot(FenceOrder order) implements PairEffect {}
+
+    /** Fence the peer by the witness; answer with {@link PairEvent.ShotEnded}. */
+    record Condemn(WitnessOrder order) implements PairEffect {}
 
     /** End the shot that is under way. It is still answered. */
     record HoldFire() implements PairEffect {}

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.decision.fencing.Truce;
+import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.NodeName;
 import org.quorate.rules.Observers;
 
@@ -45,9 +46,11 @@ sealed interface Verdict {
         if (truce.isPresent()) {
             return new Waits(truce.get());
         }
-        var ways = Shots.at(log.last(), self, peer, now);
+        boolean isWitnessed = WitnessOrder.inPair(log.states(), peer).isPresent();
+        var ways = Shots.at(log.last(), self, peer, now).stream()
+                .filter(way -> isWitnessed || !log.isWitness(way)).toList();
         if (ways.isEmpty()) {
-            return new Waits(Shots.obstacle(log.last().configuration(), peer, now)
+            return new Waits(Shots.obstacle(log.last().configuration(), peer, now, isWitnessed)
                     .orElse("the fence devices are banned from this node"));
         }
         return Observers.answer(sight.state().configuration(), sight.attributes())

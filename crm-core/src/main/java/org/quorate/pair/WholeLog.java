@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.quorate.decision.fencing.Shots;
 import org.quorate.membership.NodeName;
+import org.quorate.model.WitnessAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.apply.Apply;
@@ -54,5 +56,9 @@ public record WholeLog(List<ClusterState> states, Set<NodeName> replicas) {
 
     boolean isIn(NodeName self) {
         return states.stream().allMatch(state -> Pairs.isIn(state, self));
+    }
+
+    boolean isWitness(Shots.Shot way) {
+        return WitnessAgents.isWitness(last().configuration(), way.name());
     }
 }

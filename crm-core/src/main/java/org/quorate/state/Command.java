@@ -131,6 +131,12 @@ public sealed interface Command {
     record AllowanceAsked(NodeName node, Incarnation incarnation, Duration length,
             Instant at) implements Command {}
 
+    /**
+     * A member submits to the witness, withdraws, or tells of a fault. It needs {@code FeatureLevel.WITNESS}.
+     */
+    record WitnessReported(NodeName node, Incarnation incarnation, WitnessStanding standing,
+            Instant at) implements Command {}
+
     /** The DC's decision. Refused when anything relevant was committed since {@code basedOn}. */
     record AdoptTransition(Transition transition, Instant at) implements Command {}
 

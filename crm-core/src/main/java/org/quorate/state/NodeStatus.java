@@ -52,6 +52,11 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
         return new NodeStatus(incarnation, life, presence, traits, changed, since, changedAt, longestHold);
     }
 
+    public NodeStatus with(WitnessStanding changed) {
+        return new NodeStatus(incarnation, life, presence, traits.with(changed), attributes, since, changedAt,
+                longestHold);
+    }
+
     public NodeStatus holdingUpTo(Duration hold) {
         return hold.compareTo(longestHold) <= 0
                 ? this
@@ -72,9 +77,15 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
      * @param resetTakes the longest time from the last feeding of its watchdog to the reset; zero without a
      *     watchdog
      * @param version of its daemon, for display; empty for 0.1.0, which reported none
+     * @param witness unlike the rest it is reported after the join, and lasts as long as the boot
      */
     public record Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes,
-            String version) {
+            String version, WitnessStanding witness) {
+
+        public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes,
+                String version) {
+            this(kind, isolation, featureLevel, boot, resetTakes, version, WitnessStanding.NONE);
+        }
 
         public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes) {
             this(kind, isolation, featureLevel, boot, resetTakes, "");
@@ -87,6 +98,10 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
 
         public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot) {
             this(kind, isolation, featureLevel, boot, Duration.ZERO);
+        }
+
+        public Traits with(WitnessStanding changed) {
+            return new Traits(kind, isolation, featureLevel, boot, resetTakes, version, changed);
         }
     }
 

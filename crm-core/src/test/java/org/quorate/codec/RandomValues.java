@@ -47,6 +47,8 @@ import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 import org.quorate.state.Warrant;
+import org.quorate.state.WitnessStanding;
+import org.quorate.state.WitnessTerms;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Reason;
@@ -109,6 +111,12 @@ final class RandomValues {
                     new Command.TurnOnGraces(instant()),
                     new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
                     new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
+                    new Command.WitnessReported(node(), incarnation(),
+                            new WitnessStanding(number(),
+                                    Optional.of(new WitnessTerms(text(), number(), some(this::text), 2,
+                                            duration(), duration(), duration())),
+                                    duration(), true, text()),
+                            instant()),
                     new Command.SilenceNoted(node(), number(), duration(), instant())});
             case 3 -> new Command.NodeLeaving(node(), incarnation(), instant());
             case 4 -> new Command.NodeLeft(node(), incarnation(), instant());

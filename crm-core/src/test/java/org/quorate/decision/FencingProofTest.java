@@ -51,7 +51,7 @@ class FencingProofTest {
         assertThat(Scheduler.schedule(state, CaseReader.NOON).blocked()).asString()
                 .contains("cannot prove that it is off");
         assertThat(Shots.at(state, n("n2"), n("n1"), CaseReader.NOON)).isEmpty();
-        assertThat(Shots.obstacle(state.configuration(), n("n1"), CaseReader.NOON))
+        assertThat(Shots.obstacle(state.configuration(), n("n1"), CaseReader.NOON, false))
                 .contains("no fence device can prove that n1 is off");
     }
 

@@ -44,6 +44,7 @@ final class HouseRules {
             Map.entry("access", Set.of("model", "state", "cib")),
             Map.entry("metrics", Set.of("model", "rules", "state", "status", "history")),
             Map.entry("pair", Set.of("model", "rules", "agent", "state", "decision")),
+            Map.entry("witness", Set.of("model", "agent", "state", "decision")),
             Map.entry("node", Set.of("model", "rules", "agent", "state", "transition", "decision")),
             Map.entry("pacemaker",
                     Set.of("model", "rules", "agent", "state", "transition", "cib", "policy", "decision",

@@ -10,7 +10,7 @@ import org.quorate.model.AgentName;
 class AgentHintsTest {
 
     @ParameterizedTest
-    @CsvSource({"stonith:external/sbd, watchdog = auto", "stonith:fence_sdb, there is no agent",
+    @CsvSource({"stonith:fence_watchdog, watchdog = auto", "stonith:fence_sdb, there is no agent",
             "ocf:pacemaker:control, there is no agent", "ocf:heartbeat:controld, needs Corosync"})
     void noHintLeadsToAnUnfitAgent(String typed, String said) {
         var agents = new AgentResolver(KnownAgents.of("stonith:fence_sbd", "ocf:pacemaker:controld"));
@@ -23,5 +23,11 @@ class AgentHintsTest {
     void nobodyIsSentToInstallControld() {
         assertThat(new AgentResolver(KnownAgents.of("ocf:quorate:Dummy")).resolve("controld")).asString()
                 .contains("needs Corosync");
+    }
+
+    @Test
+    void aWitnessNeedsNoInstalledAgent() {
+        assertThat(new AgentResolver(KnownAgents.of("ocf:quorate:Dummy"))
+                .missing(AgentName.parse("stonith:external/sbd").orElseThrow())).isEmpty();
     }
 }

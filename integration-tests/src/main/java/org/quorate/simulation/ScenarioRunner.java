@@ -28,6 +28,7 @@ import org.quorate.simulation.invariants.StopsAreNotCutShort;
 import org.quorate.simulation.invariants.ThawedOnlyIfUnclaimed;
 import org.quorate.simulation.invariants.TransitionsStaySmall;
 import org.quorate.simulation.invariants.UnmanagedIsLeftAlone;
+import org.quorate.simulation.invariants.VerdictsAreTrue;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.world.Invariant;
 import org.quorate.simulation.world.RecoveryPhase;
@@ -73,7 +74,7 @@ final class ScenarioRunner {
                 new NothingInFlightForgotten(), new FencedBeforeTakeover(), new EverythingRuns(),
                 new RestIsIdle(), new ThawedOnlyIfUnclaimed(), new UnmanagedIsLeftAlone(),
                 new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime(),
-                new GivenBackUnderLease(), new ShotsAreEarned(), new OkIsTrue());
+                new GivenBackUnderLease(), new ShotsAreEarned(), new VerdictsAreTrue(), new OkIsTrue());
     }
 
     static Result run(Scenario scenario, Trace.Reader reader) {

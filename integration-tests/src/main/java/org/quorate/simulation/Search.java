@@ -113,7 +113,8 @@ public final class Search {
         var least = minimizer.minimize(failure);
         out.println("\n== seed " + seed + ": " + failure.violation().orElseThrow().getMessage());
         out.println("replay: ./verify --replay " + seed + " --nodes " + failure.scenario().shape().word()
-                + (options.isMigrating(seed) ? " --migrating 1" : ""));
+                + (options.isMigrating(seed) ? " --migrating 1" : "")
+                + (options.isWitnessed(seed) ? " --witness 1" : ""));
         out.println("least: " + least.scenario().troubles().size() + " of "
                 + failure.scenario().troubles().size() + " troubles");
         least.scenario().story().forEach(line -> out.println("story: " + line));

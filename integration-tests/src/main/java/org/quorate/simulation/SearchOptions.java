@@ -5,19 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.simulation.scenario.ClusterShape;
 import org.quorate.simulation.scenario.Scenario;
+import org.quorate.simulation.scenario.WitnessDraw;
 
 /**
  * The command line options of the search.
  *
  * @param replay whether to print the trace of one seed, whatever its result
  * @param migratingOneIn every seed that this divides has live migration and extra moves; zero for none
+ * @param witnessedOneIn the same for a witness
  * @param limit no new seed starts after this time; zero for no limit
  */
 record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration limit, boolean replay,
-        int threads, int migratingOneIn) {
+        int threads, int migratingOneIn, int witnessedOneIn) {
 
-    static final String USAGE = "--seeds N [--from SEED] [--nodes 2|3|5|7|2+1] [--migrating N] | --minutes M"
-            + " | --replay SEED --nodes SHAPE [--migrating N]";
+    static final String USAGE = "(--seeds N | --minutes M) [--from SEED] [--nodes 2|3|5|7|2+1]"
+            + " | --replay SEED --nodes SHAPE; each with [--migrating N] [--witness N]";
 
     SearchOptions {
         shapes = List.copyOf(shapes);
@@ -31,6 +33,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
         var limit = Duration.ZERO;
         boolean replay = false;
         int migrating = 0;
+        int witnessed = 0;
         int threads = Runtime.getRuntime().availableProcessors();
         for (int i = 0; i < arguments.length; i += 2) {
             var value = i + 1 < arguments.length ? arguments[i + 1] : "";
@@ -40,6 +43,8 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
                 case "--threads" -> threads = (int) number(arguments[i], value);
                 case "--migrating" ->
                     migrating = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
+                case "--witness" ->
+                    witnessed = (int) Math.min(number(arguments[i], value), Integer.MAX_VALUE);
                 case "--nodes" -> shapes.add(ClusterShape.of(value).orElseThrow(
                         () -> new IllegalArgumentException(
                                 "--nodes is one of 2, 3, 5, 7 and 2+1, not '" + value + "'")));
@@ -57,7 +62,7 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
         }
         return new SearchOptions(seeds, from,
                 shapes.isEmpty() ? List.of(ClusterShape.THREE, ClusterShape.TWO_AND_ARBITER) : shapes,
-                limit, replay, threads, migrating);
+                limit, replay, threads, migrating, witnessed);
     }
 
     private static long number(String option, String value) {
@@ -74,7 +79,12 @@ record SearchOptions(long seeds, long from, List<ClusterShape> shapes, Duration 
 
     Scenario scenarioOf(long seed) {
         var scenario = Scenario.draw(seed, shapeOf(seed));
-        return isMigrating(seed) ? scenario.migrating() : scenario;
+        var moving = isMigrating(seed) ? scenario.migrating() : scenario;
+        return isWitnessed(seed) ? WitnessDraw.of(moving) : moving;
+    }
+
+    boolean isWitnessed(long seed) {
+        return witnessedOneIn > 0 && seed % witnessedOneIn == 0;
     }
 
     boolean isMigrating(long seed) {

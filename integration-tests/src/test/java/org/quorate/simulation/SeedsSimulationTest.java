@@ -18,6 +18,7 @@ import org.quorate.simulation.environment.FaultEffect;
 import org.quorate.simulation.scenario.ClusterShape;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.Trouble;
+import org.quorate.simulation.scenario.WitnessDraw;
 import org.quorate.state.Warrant;
 
 /** The seeds of every build. {@code ./verify --seeds N} runs more. */
@@ -51,6 +52,18 @@ class SeedsSimulationTest {
                 .allMatch(warrant -> search.happenings().of(warrant) > 0);
     }
 
+    @Test
+    void seedsWithAWitnessPassAndResetMachines() throws InterruptedException {
+        var out = new ByteArrayOutputStream();
+        var search = new Search(
+                SearchOptions.parse("--seeds", "80", "--witness", "1", "--nodes", "2", "--nodes", "3"),
+                new PrintStream(out, true, StandardCharsets.UTF_8));
+
+        assertThat(search.run()).as(out.toString(StandardCharsets.UTF_8)).isZero();
+        assertThat(List.<Enum<?>>of(Warrant.FENCED, FaultEffect.FENCED, FaultEffect.RESET))
+                .allMatch(effect -> search.happenings().of(effect) > 0);
+    }
+
     /** Random faults end too soon for a reset. {@link PlantedGraceBugsTest} has a story with one. */
     private static Stream<Enum<?>> faults() {
         return Stream.of(
@@ -67,7 +80,8 @@ class SeedsSimulationTest {
         var defects = EnumSet.noneOf(AgentBehaviour.Defect.class);
         var acts = EnumSet.noneOf(Trouble.Act.class);
         for (long seed = 1; seed <= 2000; seed++) {
-            for (var trouble : Scenario.draw(seed, ClusterShape.THREE).troubles()) {
+            var drawn = Scenario.draw(seed, ClusterShape.THREE);
+            for (var trouble : (seed % 10 == 0 ? WitnessDraw.of(drawn) : drawn).troubles()) {
                 kinds.add(trouble.getClass());
                 if (trouble instanceof Trouble.BadAgents bad) {
                     defects.add(bad.defect());

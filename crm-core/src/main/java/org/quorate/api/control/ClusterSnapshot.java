@@ -11,11 +11,13 @@ import org.quorate.agent.ExitCode;
 import org.quorate.agent.NearTimeout;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.decision.fencing.WitnessUse;
 import org.quorate.membership.NodeName;
 import org.quorate.model.NodeEntry;
 import org.quorate.model.OptionKind;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Suggestion;
 import org.quorate.rules.EffectiveAttributes;
@@ -67,6 +69,9 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
 
     public List<Warning> warnings(ResourceId primitive, List<ResourceLine.Place> running) {
         var found = new LinkedHashSet<Warning>();
+        if (WitnessAgents.isWitness(state.configuration(), primitive)) {
+            WitnessUse.troubles(state, at()).forEach((node, why) -> found.add(new Warning(node, why)));
+        }
         for (var place : running) {
             var node = new NodeName(place.node());
             state.resource(primitive).on(node).operations()

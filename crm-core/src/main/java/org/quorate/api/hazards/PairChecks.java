@@ -28,6 +28,7 @@ import org.quorate.state.Voters;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.ownership.Witnesses;
 
 /**
  * What a commit says of a configuration on two machines.
@@ -76,9 +77,10 @@ public record PairChecks(ClusterState state, Voters voters) {
         if (!exclusive.isEmpty()) {
             obstacle(configuration).ifPresent(why -> warnings.add(new Problem("two machines", exclusive
                     + " will not fail over: " + why
-                    + (hasWatchdog() ? ", and a watchdog is no guard in a pair" : "")
-                    + "; configure a fence device that turns a node off, add an arbiter (crm help cluster "
-                    + "add), or set exclusivity=at-least-one on what keeps no data")));
+                    + (hasWatchdog() ? ", and a watchdog is no guard in a pair without a witness" : "")
+                    + "; add a witness (crm help cluster witness) or an arbiter (crm help "
+                    + "cluster add), configure a fence device that turns a node off, or set "
+                    + "exclusivity=at-least-one on what keeps no data")));
         }
         Observers.of(configuration).stream().filter(this::watchesVoter)
                 .forEach(observer -> warnings.add(new Problem("primitive " + observer.id(),
@@ -132,7 +134,8 @@ public record PairChecks(ClusterState state, Voters voters) {
                 || (state.hasGraces() && !OptionCatalog.property(configuration, Pairs.OPTION).isEmpty());
         return isAllowed
                 ? voters.all().stream()
-                        .flatMap(voter -> Shots.obstacle(configuration, voter.name(), Instant.EPOCH).stream())
+                        .flatMap(voter -> Shots.obstacle(configuration, voter.name(), Instant.EPOCH,
+                                Witnesses.obstacle(state, voter.name()).isEmpty()).stream())
                         .findFirst()
                 : Optional.of("this upgraded cluster needs graces and " + Pairs.OPTION + "=true for that");
     }

@@ -15,6 +15,7 @@ import org.quorate.state.Access.Right;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.ownership.TermsChanges;
+import org.quorate.state.ownership.Witnesses;
 
 /** Submits the commands of callers to the log, if they have the right, and waits for their outcome. */
 final class CommandSubmitter {
@@ -64,7 +65,8 @@ final class CommandSubmitter {
         var said = agreed(caller, command);
         new Watch(control).until(() -> control.state().position().index() >= said.index(), CATCH_UP);
         if (said.outcome() instanceof Outcome.Accepted(var index)) {
-            new Watch(control).until(() -> TermsChanges.awaited(control.state(), index).isEmpty(),
+            new Watch(control).until(() -> TermsChanges.awaited(control.state(), index).isEmpty()
+                    && Witnesses.withdrawing(control.state(), command.at()).isEmpty(),
                     CONFIRMATION);
         }
         return said.outcome();

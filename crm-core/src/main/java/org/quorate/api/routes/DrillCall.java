@@ -25,6 +25,7 @@ import org.quorate.model.Role;
 import org.quorate.state.Command;
 import org.quorate.state.Mishap;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.status.ResourceLine.Place;
 
 /** Plans a drill, and begins it. It refuses one that a service would not come back from. */
@@ -102,7 +103,7 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
             throw new CallRefusal(Reply.CONFLICT, down);
         }
         if (mishap == Mishap.FENCE && snapshot.state().configuration().primitives().stream()
-                .noneMatch(FencingProof::isGivenBy)) {
+                .noneMatch(FencingProof::isGivenBy) && !Witnesses.canFence(snapshot.state(), node)) {
             throw refusal("no fence device is configured that could reset " + node);
         }
         if ((mishap == Mishap.FENCE || forecast.isFenced()) && node.equals(snapshot.view().node())) {

@@ -169,7 +169,7 @@ final class EditCalls {
     /** Commits edits that only change how parameters are written. {@code same} lists them. */
     Effect rewrite(VersionedConfiguration cib, Change change,
             Function<Configuration, List<SameParameters>> same) throws InterruptedException {
-        examine(cib, cib.version(), change.edits(), Risks.REFUSED);
+        check(cib, change.edits());
         var after = ConfigurationEdits.apply(cib.current(),
                 change.edits()) instanceof EditResult.Edited(var it)
                         ? it
@@ -183,6 +183,11 @@ final class EditCalls {
             throw new CallRefusal(Reply.CONFLICT, problems);
         }
         return Effect.TAKEN;
+    }
+
+    /** Throws the refusal that a commit of these edits would get. */
+    void check(VersionedConfiguration cib, List<ConfigurationEdit> edits) {
+        examine(cib, cib.version(), edits, Risks.REFUSED);
     }
 
     /** Whether the edits were committed. */

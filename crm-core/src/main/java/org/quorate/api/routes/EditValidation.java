@@ -16,6 +16,7 @@ import org.quorate.api.hazards.PairChecks;
 import org.quorate.api.hazards.ResetTimes;
 import org.quorate.api.hazards.TiedSets;
 import org.quorate.api.hazards.WatchdogGraces;
+import org.quorate.api.hazards.WitnessChecks;
 import org.quorate.api.status.GraceNotes;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.model.Configuration;
@@ -80,7 +81,9 @@ final class EditValidation {
         warnings.addAll(added(before, after, AccessCalls::warnings));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
         warnings.addAll(added(before, after, TiedSets::warnings));
-        warnings.addAll(added(before, after, UnprovenDevices::warnings));
+        warnings.addAll(added(before, after,
+                configuration -> UnprovenDevices.warnings(control.state(), configuration)));
+        problems.addAll(added(before, after, WitnessChecks::problems));
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));

@@ -113,6 +113,10 @@ public final class Routes {
         post("/v1/cluster/restart", Right.ADMIN, nodes::restart);
         post("/v1/cluster/errand", Right.ADMIN, new ErrandCall(control)::answer);
         post("/v1/cluster/links", Right.ADMIN, new LinksCall(control, clock, waiting.submitting())::answer);
+        var witness = new WitnessCalls(control, clock, edits);
+        get("/v1/cluster/witness", _ -> witness.show());
+        post("/v1/cluster/witness/add", Right.ADMIN, witness::add);
+        post("/v1/cluster/witness/remove", Right.ADMIN, witness::remove);
         post("/v1/cluster/graces", Right.ADMIN, nodes::graces);
         post("/v1/cluster/voters", Right.ADMIN, voters::change);
         post("/v1/cluster/token", Right.ADMIN, voters::token);

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
@@ -21,6 +22,7 @@ import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.decision.StopgapPlan;
 import org.quorate.decision.fencing.FenceOrders;
+import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.executor.LocalExecutor;
 import org.quorate.executor.Precedence;
 import org.quorate.executor.isolation.Guardian;
@@ -29,6 +31,7 @@ import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.node.Leaving;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
@@ -64,13 +67,16 @@ public final class Effects {
     private final ConcurrentMap<Long, ActionId> questions = new ConcurrentHashMap<>();
     /** Who waits for each fencing that is no action of a transition, by ticket. */
     private final ConcurrentMap<Long, Consumer<FenceOutcome>> shots = new ConcurrentHashMap<>();
+    /** What cancels each fencing by the witness, by ticket. */
+    private final ConcurrentMap<Long, Runnable> verdicts = new ConcurrentHashMap<>();
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
 
     /** The components that perform the effects. */
     public record Parts(Membership membership, LocalExecutor executor, Guardian guardian,
             Isolator isolator, Endings endings,
-            JoinGate admission, Inbox inbox) {}
+            JoinGate admission, Inbox inbox,
+            BiFunction<WitnessOrder, Consumer<FenceOutcome>, Runnable> witness) {}
 
     /** A running action. A fence action has no agent call. */
     private record Running(ActionId action, long startedNanos, Optional<AgentCall> call) {}
@@ -225,6 +231,7 @@ public final class Effects {
         var ticket = tickets.get(action);
         if (ticket != null) {
             parts.executor().runner().cancel(ticket);
+            verdicts.getOrDefault(ticket, () -> {}).run();
             parts.executor().fencing().cancel(ticket);
         }
     }
@@ -232,6 +239,14 @@ public final class Effects {
     private void fence(NodeEffect.RunFence run) {
         var fence = run.fence();
         var ticket = begin(run.action(), Optional.empty());
+        if (WitnessAgents.isWitness(replicated.current().configuration(), fence.device())) {
+            verdicts.keySet().retainAll(actions.keySet());
+            WitnessOrder.of(replicated.current(), fence).ifPresentOrElse(
+                    order -> verdicts.put(ticket, fence(order, outcome -> fenced(ticket, outcome))),
+                    () -> fenced(ticket, new FenceOutcome.Failed(
+                            fence.target() + " has not submitted to the witness", "")));
+            return;
+        }
         FenceOrders.of(replicated.current(), fence, Instant.now()).ifPresentOrElse(
                 order -> parts.executor().fencing().fence(ticket, order),
                 () -> fenced(ticket,
@@ -244,6 +259,10 @@ public final class Effects {
         shots.put(ticket, then);
         parts.executor().fencing().fence(ticket, order);
         return () -> parts.executor().fencing().cancel(ticket);
+    }
+
+    Runnable fence(WitnessOrder order, Consumer<FenceOutcome> then) {
+        return parts.witness().apply(order, then);
     }
 
     /** An error or a timeout counts as "on". Thread-safe. */

@@ -150,6 +150,8 @@ public final class PairKeeper implements AutoCloseable {
                 opening(() -> replica.resumeAlone(lineage, CommandCodec.encode(command)));
             case PairEffect.Shoot(var order) -> holdFire = parts.effects().fence(order,
                     outcome -> shotEnded(order.target(), outcome));
+            case PairEffect.Condemn(var order) -> holdFire = parts.effects().fence(order,
+                    outcome -> shotEnded(order.target().value(), outcome));
             case PairEffect.AskPower(var question, var askedAt) ->
                 parts.effects().askPower(question, () -> thread.offer(new PairEvent.FoundOff(askedAt)));
             case PairEffect.HoldFire() -> holdFire.run();

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceDevice.Cover;
@@ -14,6 +15,7 @@ import org.quorate.model.FencingProof;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.model.WitnessAgents;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.FabricFencing;
 import org.quorate.rules.NodeFacts;
@@ -28,8 +30,17 @@ final class FenceDevices {
     private final Configuration configuration;
     private final EffectiveAttributes attributes;
     private final Instant now;
+    private final Predicate<NodeName> isWitnessed;
 
+    /** The devices that are run as agents, which a witness is not. */
     FenceDevices(Configuration configuration, EffectiveAttributes attributes, Instant now) {
+        this(configuration, attributes, now, _ -> false);
+    }
+
+    /** @param isWitnessed whether a witness counts against that node */
+    FenceDevices(Configuration configuration, EffectiveAttributes attributes, Instant now,
+            Predicate<NodeName> isWitnessed) {
+        this.isWitnessed = isWitnessed;
         this.configuration = configuration;
         this.attributes = attributes;
         this.now = now;
@@ -41,7 +52,16 @@ final class FenceDevices {
      * is used. A way whose success would prove nothing is left out.
      */
     List<FenceMethod> against(NodeName target) {
-        return configured(target).stream().filter(means -> prove(configuration, means.devices())).toList();
+        return configured(target).stream()
+                .filter(means -> isWitness(means)
+                        ? isWitnessed.test(target)
+                        : prove(configuration, means.devices()))
+                .toList();
+    }
+
+    /** A witness counts only in a level of its own. */
+    boolean isWitness(FenceMethod method) {
+        return WitnessAgents.isWitness(configuration, method.name());
     }
 
     /** Those of the ways to fence the node that no location forbids the other node to use. */
@@ -59,7 +79,7 @@ final class FenceDevices {
      * Whether success proves that the target's boot has ended, and not only its access to a disk or network.
      */
     boolean cutsPower(FenceMethod method) {
-        return primitives(method).anyMatch(device -> FencingProof.isGivenBy(device)
+        return isWitness(method) || primitives(method).anyMatch(device -> FencingProof.isGivenBy(device)
                 && !FabricFencing.isDoneBy(device, attributes)
                 && device.params().stream().noneMatch(set -> set.values().containsKey(PROVIDES)));
     }

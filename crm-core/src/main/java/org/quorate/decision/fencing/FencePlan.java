@@ -28,6 +28,7 @@ import org.quorate.state.Progress;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Maintenance;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Reason;
 import org.quorate.state.work.Work.FenceKind;
 
@@ -181,7 +182,8 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         if (!situation.options().fencing().enabled()) {
             return new FenceVerdict.Impossible(FenceVerdict.Why.DISABLED);
         }
-        var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now());
+        var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now(),
+                node -> Witnesses.canFence(situation.state(), node));
         var means = devices.against(target);
         if (means.isEmpty()) {
             return new FenceVerdict.Impossible(
@@ -205,6 +207,8 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         for (int round = 0; round < runners.size(); round++) {
             for (var one : means) {
                 var able = runners.stream()
+                        .filter(node -> !devices.isWitness(one)
+                                || Witnesses.standing(situation.state(), node.name()).reaches())
                         .filter(node -> one.devices().stream()
                                 .noneMatch(device -> devices.isBanned(device, node.facts())))
                         .sorted(Comparator.comparing(node -> !runsDevices(situation, one, node.name())))

@@ -15,6 +15,7 @@ import org.quorate.agent.FenceOrder;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.rules.ClusterOptions;
@@ -24,9 +25,9 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Graces;
-import org.quorate.state.ownership.Maintenance;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Work;
 
 /** How one node of a pair fences the other without the log (docs/design/pair.md). */
@@ -34,6 +35,8 @@ public final class Shots {
 
     /** The default of {@code priority-fencing-delay} in a pair. */
     private static final Duration SECOND_WAITS = Duration.ofSeconds(15);
+    /** The same with only a witness, which lets at most one node win. */
+    private static final Duration SECOND_WAITS_FOR_WITNESS = Duration.ofSeconds(2);
     private static final String DELAY = "priority-fencing-delay";
 
     /** The plugins whose {@code off} fails, or may only begin a shutdown and is not confirmed. */
@@ -51,8 +54,13 @@ public final class Shots {
      */
     public record Shot(ResourceId name, FenceOrder off, Optional<FenceOrder> on) {}
 
-    /** Why no device of this configuration can turn the node off; empty if one can. */
-    public static Optional<String> obstacle(Configuration configuration, NodeName target, Instant now) {
+    /**
+     * Why no device of this configuration can turn the node off; empty if one can.
+     *
+     * @param isWitnessed whether a witness counts against it
+     */
+    public static Optional<String> obstacle(Configuration configuration, NodeName target, Instant now,
+            boolean isWitnessed) {
         var attributes = new EffectiveAttributes(configuration, now);
         if (Pairs.isForbidden(configuration)) {
             return Optional.of(Pairs.OPTION + " is false");
@@ -60,7 +68,7 @@ public final class Shots {
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             return Optional.of("fencing-enabled is false");
         }
-        var devices = new FenceDevices(configuration, attributes, now);
+        var devices = new FenceDevices(configuration, attributes, now, _ -> isWitnessed);
         if (devices.lacksOnlyProof(target)) {
             return Optional.of("no fence device can prove that " + target + " is off");
         }
@@ -77,10 +85,12 @@ public final class Shots {
     /** The ways in which this node can turn its peer off, in the order in which they are tried. */
     public static List<Shot> at(ClusterState state, NodeName self, NodeName peer, Instant now) {
         var configuration = state.configuration();
-        if (obstacle(configuration, peer, now).isPresent()) {
+        boolean isWitnessed = Witnesses.canFence(state, peer);
+        if (obstacle(configuration, peer, now, isWitnessed).isPresent()) {
             return List.of();
         }
-        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now);
+        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now,
+                _ -> isWitnessed);
         var facts = FenceOrders.facts(state, self);
         return devices.usable(peer, facts).stream().filter(devices::cutsPower)
                 .map(method -> shot(configuration, method.name(), devices.of(method, facts), peer)).toList();
@@ -92,7 +102,8 @@ public final class Shots {
         var timeout = ClusterOptions.of(configuration).fencing().timeout();
         var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
         boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
-                || switches.stream().anyMatch(Shots::leavesOff);
+                || switches.stream().anyMatch(Shots::leavesOff)
+                || WitnessAgents.isWitness(configuration, name);
         boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
         var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, peer.value(),
                 timeout, Duration.ZERO);
@@ -111,7 +122,7 @@ public final class Shots {
         var needed = leastSilence(state, peer).plus(Graces.longest(state, peer));
         return first(state, self, peer, now).equals(self)
                 ? needed
-                : needed.plus(delay(state.configuration()));
+                : needed.plus(delay(state.configuration(), at(state, self, peer, now)));
     }
 
     /** The part of that silence which is needed even if the peer is known to be off. */
@@ -123,7 +134,11 @@ public final class Shots {
                 : detection;
     }
 
-    private static Duration delay(Configuration configuration) {
+    private static Duration delay(Configuration configuration, List<Shot> ways) {
+        if (!ways.isEmpty()
+                && ways.stream().allMatch(way -> WitnessAgents.isWitness(configuration, way.name()))) {
+            return SECOND_WAITS_FOR_WITNESS;
+        }
         return configuration.property(DELAY).flatMap(Durations::parse).orElse(SECOND_WAITS);
     }
 
@@ -155,13 +170,4 @@ public final class Shots {
                 .filter(each -> Claims.isExclusive(state, each.getKey())).count();
     }
 
-    /** Whether the operator has told the cluster to leave the node, or something on it, alone. */
-    public static boolean isShielded(ClusterState state, NodeName node, Instant now) {
-        var attributes = new EffectiveAttributes(state.configuration(), now);
-        return Maintenance.covers(state, node) || state.resources().entrySet().stream()
-                .anyMatch(each -> each.getValue().owners().stream()
-                        .anyMatch(owner -> owner.node().equals(node)
-                                && Maintenance.shielding(state, attributes, each.getKey(), owner)
-                                        .isPresent()));
-    }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
+import org.quorate.state.ownership.Maintenance;
 
 /**
  * When a node of a pair holds its fire although it has a device (docs/design/pair.md). A silent peer may be
@@ -15,11 +16,11 @@ public final class Truce {
 
     /** Why this node does not shoot its peer; empty if it may. */
     public static Optional<String> reason(ClusterState state, NodeName self, NodeName peer, Instant now) {
-        if (Shots.isShielded(state, peer, now)) {
+        if (Maintenance.shields(state, peer, now)) {
             return Optional
                     .of(peer + " is not fenced during maintenance, or while it has unmanaged resources");
         }
-        if (Shots.isShielded(state, self, now)) {
+        if (Maintenance.shields(state, self, now)) {
             return Optional.of(
                     self + " fences nobody during maintenance, or while it has unmanaged resources");
         }

@@ -2,6 +2,7 @@ package org.quorate.decision.fencing;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
@@ -10,11 +11,13 @@ import org.quorate.model.FencingProof;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Witnesses;
 
 /** Tells the operator of the fence devices that are configured but give no {@link FencingProof}. */
 public final class UnprovenDevices {
@@ -25,21 +28,22 @@ public final class UnprovenDevices {
     private UnprovenDevices() {}
 
     /** For a commit: the devices that will never be run against a node. */
-    public static List<Problem> warnings(Configuration configuration) {
-        return unused(configuration).stream().map(device -> new Problem("primitive " + device.id(),
+    public static List<Problem> warnings(ClusterState state, Configuration configuration) {
+        return unused(state, configuration).stream().map(device -> new Problem("primitive " + device.id(),
                 "does not count as a fence device, because " + FencingProof.doubt(device).orElseThrow() + "; "
-                        + REMEDY))
+                        + remedy(state, device)))
                 .toList();
     }
 
     /** For the status: one line on the nodes that have such a device and no other guard, if there are any. */
     public static List<String> unguarded(ClusterState state, Instant now) {
         var configuration = state.configuration();
-        var unused = unused(configuration);
+        var unused = unused(state, configuration);
         if (unused.isEmpty()) {
             return List.of();
         }
-        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now);
+        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now,
+                node -> Witnesses.obstacle(state, node).isEmpty());
         var nodes = state.resourceNodes().stream()
                 .filter(node -> devices.lacksOnlyProof(node) && !hasWatchdog(state, node))
                 .map(NodeName::value).toList();
@@ -49,7 +53,17 @@ public final class UnprovenDevices {
                 ? List.of()
                 : List.of(
                         String.join(", ", nodes) + (nodes.size() == 1 ? " is" : " are") + " unguarded: " + why
-                                + ". What needs fencing stays down when such a node is lost; " + REMEDY);
+                                + ". What needs fencing stays down when such a node is lost; "
+                                + remedy(state, unused.getFirst()));
+    }
+
+    private static String remedy(ClusterState state, Primitive device) {
+        return witnessObstacle(state).filter(_ -> WitnessAgents.include(device.agent())).orElse(REMEDY);
+    }
+
+    private static Optional<String> witnessObstacle(ClusterState state) {
+        return state.resourceNodes().stream().flatMap(node -> Witnesses.obstacle(state, node).stream())
+                .findFirst();
     }
 
     /** A watchdog is no guard in a pair. */
@@ -59,9 +73,11 @@ public final class UnprovenDevices {
                 && Owners.isolationOf(state, status) == NodeStatus.Isolation.WATCHDOG;
     }
 
-    private static List<Primitive> unused(Configuration configuration) {
+    private static List<Primitive> unused(ClusterState state, Configuration configuration) {
         return configuration.primitives().stream()
                 .filter(device -> device.isFenceDevice() && !FencingProof.isGivenBy(device))
+                .filter(device -> !WitnessAgents.include(device.agent())
+                        || witnessObstacle(state).isPresent())
                 .filter(device -> configuration.fencing().stream().noneMatch(
                         level -> level.devices().contains(device.id().value())
                                 && proves(configuration, level)))

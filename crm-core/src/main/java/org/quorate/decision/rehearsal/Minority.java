@@ -10,6 +10,7 @@ import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Role;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.options.QuorumLoss;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
@@ -24,6 +25,7 @@ import org.quorate.state.ownership.Maintenance;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Reason;
@@ -69,7 +71,10 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
             return goAlone(self, Warrant.OUT, "");
         }
         var shots = Shots.at(state, self, peer.get(), now).stream()
-                .filter(shot -> rehearsal.works(shot.name(), peer.get())).toList();
+                .filter(shot -> rehearsal.works(shot.name(), peer.get()))
+                .filter(shot -> !WitnessAgents.isWitness(state.configuration(), shot.name())
+                        || Witnesses.standing(state, self).reaches())
+                .toList();
         if (shots.isEmpty() || Truce.reason(state, self, peer.get(), now).isPresent()) {
             return false;
         }

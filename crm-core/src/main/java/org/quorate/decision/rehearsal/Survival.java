@@ -25,6 +25,7 @@ import org.quorate.decision.fencing.Truce;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.Durations;
 import org.quorate.policy.play.WhatIf;
 import org.quorate.state.ClusterState;
@@ -34,6 +35,7 @@ import org.quorate.state.Voter;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Work;
 
 /**
@@ -109,9 +111,12 @@ public final class Survival {
                         .noneMatch(loss -> loss instanceof Loss.Link link && link.joins(node, other)))
                 .count() > voters / 2).toList();
         boolean isSplit = heard.isEmpty() && alive.size() > voters / 2;
+        var standing = alive.stream()
+                .filter(node -> !Witnesses.standing(state, node).hasSubmitted() || readsWitness(node, losses))
+                .toList();
         var left = !heard.isEmpty()
                 ? heard
-                : isSplit && Pairs.isPair(state) ? afterRace(alive, losses) : alive;
+                : isSplit && Pairs.isPair(state) ? afterRace(standing, losses) : standing;
         var lost = new TreeSet<>(members());
         lost.removeAll(left);
         return new Damage(lost,
@@ -121,6 +126,12 @@ public final class Survival {
                                 : Stream.empty())
                         .collect(Collectors.toSet()),
                 isSplit && left.size() > 1);
+    }
+
+    /** A node that has submitted is reset if it has neither a majority nor the witness. */
+    private boolean readsWitness(NodeName node, List<Loss> losses) {
+        return Witnesses.standing(state, node).reaches() && WitnessAgents.in(state.configuration()).stream()
+                .noneMatch(witness -> losses.contains(new Loss.Device(witness.id())));
     }
 
     /** What is left of a pair whose link is cut: the node that shoots first, or both if neither does. */

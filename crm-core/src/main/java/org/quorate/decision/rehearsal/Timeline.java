@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.OpRecord;
+import org.quorate.state.WitnessTerms;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
@@ -77,6 +80,10 @@ final class Timeline {
 
     /** The newest time on any node. A clone's first starts are slow, because they run at once. */
     private Optional<Duration> lastTime(Work work) {
+        if (work instanceof Work.Fence fence
+                && WitnessAgents.isWitness(before.configuration(), fence.device())) {
+            return Witnesses.standing(before, fence.target()).terms().map(WitnessTerms::afterVerdict);
+        }
         return work instanceof Run run
                 ? before.resource(run.resource()).nodes().values().stream()
                         .flatMap(known -> Stream.ofNullable(known.operations().get(run.key())))

@@ -13,6 +13,7 @@ import org.quorate.agent.FenceCall;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.executor.launch.AgentRun;
+import org.quorate.model.WitnessAgents;
 
 /**
  * Implements fence devices as resources. Start checks that the agent answers and registers the device on this
@@ -78,7 +79,11 @@ public final class RegisteredDevices {
         }
     }
 
+    /** A witness is not asked. Every node reads it each second, and its loss is a warning and no failure. */
     private AgentOutcome ask(AgentCall call, AgentRun run) {
+        if (WitnessAgents.include(call.agent())) {
+            return exited(ExitCode.OK, "");
+        }
         var parameters = new TreeMap<>(call.parameters());
         int level = Optional.ofNullable(parameters.remove(CHECK_LEVEL))
                 .filter(text -> text.matches("\\d{1,4}"))

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.quorate.agent.Watchdog;
 import org.quorate.executor.folders.GuardianNotes;
 import org.slf4j.Logger;
@@ -24,6 +26,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(2);
     private static final Pattern WORKS = Pattern.compile("(?:ready|armed \\d+) (\\d+)");
+    private static final Pattern ANSWERED = Pattern.compile("^(?:armed|failed) (\\d{1,18}) ");
     /** The deadline value for a disarmed watchdog. */
     private static final long NEVER = 0;
 
@@ -31,6 +34,8 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     private final TwinRecord record;
     private volatile Optional<Duration> notice = Optional.empty();
     private long resetByMs;
+    /** The second deadline, of a node that has submitted to a witness. The earlier one counts. */
+    private long witnessMs = NEVER;
     private long number;
     private boolean isArmed;
 
@@ -74,7 +79,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
         if (!Files.exists(says.resolveSibling("watchdog"))) {
             return;
         }
-        var said = await(Pattern.compile("(?:ready|armed|failed) .*"));
+        var said = await(Pattern.compile("(?:ready|armed|failed) .*").asMatchPredicate());
         var works = WORKS.matcher(said);
         notice = works.matches()
                 ? Optional.of(Duration.ofMillis(Long.parseLong(works.group(1))))
@@ -117,20 +122,40 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
             told.accept(new Arming.Refused(String.valueOf(e.getMessage())));
             return;
         }
+        awaitArming(told);
+    }
+
+    /**
+     * Sets the deadline of the witness, in nanoseconds on CLOCK_BOOTTIME. With one the watchdog is armed,
+     * whatever runs.
+     */
+    public synchronized void witnessBy(Optional<Long> deadline) throws IOException {
+        number += witnessMs == NEVER && deadline.isPresent() ? 1 : 0;
+        witnessMs = deadline.map(nanos -> Math.max(1, Duration.ofNanos(nanos).toMillis())).orElse(NEVER);
+        write();
+    }
+
+    /**
+     * Tells within 5 s whether the guardian has armed the watchdog for the deadlines that it has been given.
+     */
+    public synchronized void awaitArming(Consumer<Arming> told) {
         long mine = number;
         Thread.ofVirtual().name("watchdog").start(() -> told.accept(answer(mine)));
     }
 
     private Arming answer(long mine) {
-        var said = await(Pattern.compile("(?:armed|failed) " + mine + " .*"));
-        if (said.startsWith("armed " + mine + " ")) {
+        // The other user of the watchdog may have raised the number since.
+        Predicate<String> isAnswer = text -> ANSWERED.matcher(text).results()
+                .anyMatch(found -> Long.parseLong(found.group(1)) >= mine);
+        var said = await(isAnswer);
+        if (isAnswer.test(said) && said.startsWith("armed ")) {
             return new Arming.Armed();
         }
         return new Arming.Refused("the watchdog is not armed: " + said);
     }
 
     /** Waits for a matching status from the guardian. Returns the last status on timeout. */
-    private String await(Pattern wanted) {
+    private String await(Predicate<String> wanted) {
         long deadline = System.nanoTime() + ANSWER.toNanos();
         var said = "the guardian does not answer";
         while (System.nanoTime() < deadline) {
@@ -139,7 +164,7 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
             } catch (IOException e) {
                 said = String.valueOf(e.getMessage());
             }
-            if (wanted.matcher(said).matches()) {
+            if (wanted.test(said)) {
                 return said;
             }
             LockSupport.parkNanos(POLL.toNanos());
@@ -158,7 +183,8 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     }
 
     private void write() throws IOException {
-        record.write(isArmed ? resetByMs : NEVER, number);
+        record.write(LongStream.of(isArmed ? resetByMs : NEVER, witnessMs).filter(ms -> ms != NEVER).min()
+                .orElse(NEVER), number);
     }
 
     /** Leaves the watchdog to the guardian. */

@@ -19,9 +19,11 @@ import javax.xml.stream.XMLStreamException;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.GlueConvention;
+import org.quorate.agent.WitnessSettings;
 import org.quorate.executor.launch.AgentLauncher.Ended;
 import org.quorate.executor.launch.AgentProcess.End;
 import org.quorate.model.AgentName;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.Suggestion;
 import org.quorate.model.validation.UnusableAgents;
 
@@ -78,7 +80,9 @@ public final class InstalledAgents implements AgentCatalog {
         var file = launcher.files().path(name).orElseThrow();
         if (!Files.isRegularFile(file)
                 || !(Files.isExecutable(file) || launcher.files().isGluePlugin(name))) {
-            return new Lookup.Unknown(absent(name));
+            return WitnessAgents.include(name)
+                    ? new Lookup.Found(WitnessSettings.metadata(name))
+                    : new Lookup.Unknown(absent(name));
         }
         try {
             var changed = Files.getLastModifiedTime(file);

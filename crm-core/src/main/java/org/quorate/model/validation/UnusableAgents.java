@@ -15,8 +15,7 @@ public final class UnusableAgents {
     private static final String DLM = "the lock manager DLM needs Corosync, so it cannot run under Quorate,"
             + " and neither can GFS2 or what else needs it; leave such a cluster on Pacemaker, or mount a"
             + " plain file system on one node at a time";
-    private static final String SBD = "Quorate does not read SBD's disk; configure a fence device that cuts"
-            + " the power, or with three voters set 'watchdog = auto' in quorated.conf on every node";
+
     private static final String WATCHDOG = "a watchdog needs no device here: set 'watchdog = auto' in"
             + " quorated.conf; it is used when a node has no fence device, or its device fails";
 
@@ -27,7 +26,6 @@ public final class UnusableAgents {
         return switch (agent.standard() + ":" + agent.type()) {
             case "ocf:controld", "systemd:dlm", "systemd:dlm.service", "service:dlm", "lsb:dlm" ->
                 Optional.of(DLM);
-            case "stonith:external/sbd" -> Optional.of(SBD);
             case "stonith:fence_watchdog" -> Optional.of(WATCHDOG);
             default -> Optional.empty();
         };

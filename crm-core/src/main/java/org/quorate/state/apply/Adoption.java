@@ -17,6 +17,7 @@ import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.TakeoverWaits;
 import org.quorate.state.ownership.TermsRule;
+import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Transition;
 import org.quorate.state.work.Work.Run;
@@ -40,7 +41,8 @@ final class Adoption {
             return Applied.refused(state, problems);
         }
         var after = expired(state.withProgress(new Progress(transition, kept(state, transition))), adopt);
-        return Applied.noted(granted(Graces.forfeited(after), adopt.at()));
+        return Applied
+                .noted(granted(Graces.forfeited(Witnesses.withTargetsLost(after, adopt.at())), adopt.at()));
     }
 
     /**

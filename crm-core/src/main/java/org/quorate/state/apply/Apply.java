@@ -12,6 +12,7 @@ import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Presences;
 import org.quorate.state.ownership.Requests;
 import org.quorate.state.ownership.TermsChanges;
+import org.quorate.state.ownership.Witnesses;
 
 /**
  * Applies a command to the state. Nothing else changes the state. It is deterministic, and takes the time
@@ -59,6 +60,7 @@ public final class Apply {
             case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
             case Command.SilenceNoted noted -> Graces.noted(state, noted);
             case Command.AllowanceAsked asked -> Allowances.asked(state, asked);
+            case Command.WitnessReported report -> Witnesses.reported(state, report);
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);
             case Command.SetAttributes attributes -> Presences.attributes(state, attributes);
             case Command.AdoptTransition adopt -> Adoption.apply(state, adopt);

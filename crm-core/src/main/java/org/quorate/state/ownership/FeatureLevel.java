@@ -7,6 +7,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Instances;
 import org.quorate.model.SealedValues;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.validation.FirstLevel;
 import org.quorate.state.Access;
 import org.quorate.state.ClusterState;
@@ -49,9 +50,11 @@ public final class FeatureLevel {
     public static final int LINKS = 13;
     /** Fence devices such as {@code external/ipmi}, on whose names earlier versions fail. */
     public static final int GLUE_PLUGINS = 14;
+    /** Nodes that submit to a witness. */
+    public static final int WITNESS = 15;
 
     /** The highest level that this version supports. */
-    public static final int NEWEST = GLUE_PLUGINS;
+    public static final int NEWEST = WITNESS;
 
     private FeatureLevel() {}
 
@@ -80,6 +83,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (Witnesses.areInUse(state)) {
+            return WITNESS;
+        }
         if (of(state) >= GLUE_PLUGINS && hasPlugin(state.configuration())) {
             return GLUE_PLUGINS;
         }
@@ -97,6 +103,9 @@ public final class FeatureLevel {
 
     /** The level that a configuration requires of every node. */
     public static int neededFor(Configuration configuration) {
+        if (WitnessAgents.in(configuration).stream().anyMatch(one -> one.agent().equals(WitnessAgents.OWN))) {
+            return WITNESS;
+        }
         return hasPlugin(configuration) ? GLUE_PLUGINS : neededForResources(configuration);
     }
 

@@ -1,5 +1,6 @@
 package org.quorate.state.ownership;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.membership.NodeName;
@@ -55,5 +56,18 @@ public final class Maintenance {
                 .or(() -> state.configuration().node(node)
                         .map(entry -> entry.attributes().values().get(ATTRIBUTE)))
                 .filter(BooleanWords::isTrue).isPresent();
+    }
+
+    /** Whether the operator has told the cluster to leave the node, or something on it, alone. */
+    public static boolean shields(ClusterState state, NodeName node, Instant now) {
+        var attributes = new EffectiveAttributes(state.configuration(), now);
+        if (state.configuration().primitives().stream()
+                .allMatch(one -> attributes.options(one).control() == Control.MANAGED)) {
+            return covers(state, node);
+        }
+        return covers(state, node) || state.resources().entrySet().stream()
+                .anyMatch(
+                        each -> each.getValue().owners().stream().anyMatch(owner -> owner.node().equals(node)
+                                && shielding(state, attributes, each.getKey(), owner).isPresent()));
     }
 }

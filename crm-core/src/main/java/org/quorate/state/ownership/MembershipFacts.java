@@ -9,6 +9,7 @@ import org.quorate.membership.NodeStanding;
 import org.quorate.membership.Standing;
 import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
+import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
@@ -41,7 +42,8 @@ public final class MembershipFacts {
      * keep resources without quorum are skipped, because no wait ends them under any voter list.
      */
     private static Duration longestHold(ClusterState state) {
-        var longest = Owners.timings(state.configuration()).takeoverWait();
+        var longest = Durations.longer(Owners.timings(state.configuration()).takeoverWait(),
+                Witnesses.longestPatience(state));
         for (var status : state.resources().values()) {
             for (var owner : status.owners()) {
                 if (!owner.requiresFencing() && owner.takeoverWait().compareTo(longest) > 0) {

@@ -44,10 +44,14 @@ public final class Presences {
                     "runs a version that does not understand what is configured (feature level "
                             + joined.traits().featureLevel() + ", and " + needed + " is in use): upgrade it");
         }
+        if (Witnesses.isBarred(state, joined.node(), joined.traits().boot())) {
+            return Applied.refused(state, "node " + joined.node(), "is being fenced");
+        }
         var index = state.position().index();
+        var traits = joined.traits().with(Witnesses.afterJoin(state, joined));
         var after = known == null ? state : over(state, known, joined);
         return Applied.relevant(after.with(joined.node(), new NodeStatus(joined.incarnation(), joined.life(),
-                Presence.MEMBER, joined.traits(), lasting(state, joined), joined.at(), index,
+                Presence.MEMBER, traits, lasting(state, joined), joined.at(), index,
                 TakeoverWaits.takeoverWait(state))));
     }
 
@@ -109,8 +113,8 @@ public final class Presences {
         }
         var after = TakeoverWaits.prolonged(state, restarting.node(), restarting.incarnation(),
                 restarting.window());
-        return Applied.relevant(after.with(restarting.node(),
-                known.withPresence(Presence.RESTARTING, restarting.at(), state.position().index())));
+        return Applied.relevant(Witnesses.prolonged(after.with(restarting.node(),
+                known.withPresence(Presence.RESTARTING, restarting.at(), state.position().index()))));
     }
 
     /**

@@ -70,7 +70,7 @@ class UnfitAgentsTest {
 
     @ParameterizedTest
     @CsvSource({"ocf:pacemaker:controld, needs Corosync", "systemd:dlm, needs Corosync",
-            "stonith:external/sbd, watchdog = auto", "stonith:fence_watchdog, watchdog = auto"})
+            "stonith:fence_watchdog, watchdog = auto"})
     void anAgentThatCannotWorkHereIsRefusedWithOneError(String agent, String why) {
         assertThat(commit("", "primitive x " + agent).problems()).singleElement().asString().contains(why);
     }

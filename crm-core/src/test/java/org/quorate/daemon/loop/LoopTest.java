@@ -65,6 +65,7 @@ class LoopTest {
                 membership);
         return new Effects(SELF, replicated,
                 new Effects.Parts(membership, executor, guardian, new Isolator(executor, clock, nobody),
-                        new Endings(executor, guardian::orders, replicated::current, nobody), gate, nobody));
+                        new Endings(executor, guardian::orders, replicated::current, nobody), gate, nobody,
+                        (_, _) -> () -> {}));
     }
 }

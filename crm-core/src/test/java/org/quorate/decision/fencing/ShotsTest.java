@@ -144,7 +144,7 @@ class ShotsTest {
         story.crm("primitive disk stonith:fence_scsi", "primitive ping stonith:fence_heuristics_ping",
                 "fencing_topology n2: ping,disk");
 
-        assertThat(Shots.obstacle(story.state().configuration(), n("n2"), NOON).orElseThrow())
+        assertThat(Shots.obstacle(story.state().configuration(), n("n2"), NOON, false).orElseThrow())
                 .contains("leave it running");
     }
 

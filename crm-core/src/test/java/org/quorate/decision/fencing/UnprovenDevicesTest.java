@@ -21,7 +21,7 @@ class UnprovenDevicesTest {
         var story = Story.withGraces(2).crm(SBD, "primitive power stonith:fence_lab",
                 "fencing_topology " + levels);
 
-        assertThat(UnprovenDevices.warnings(story.state().configuration())).hasSize(warnings);
+        assertThat(UnprovenDevices.warnings(story.state(), story.state().configuration())).hasSize(warnings);
     }
 
     @Test

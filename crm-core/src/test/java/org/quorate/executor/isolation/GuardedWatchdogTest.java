@@ -155,4 +155,20 @@ class GuardedWatchdogTest {
             assertThat(told.join()).isEqualTo(new Arming.Refused("this machine has no watchdog to rely on"));
         }
     }
+
+    @Test
+    void theWitnessKeepsItArmedAndTheEarlierDeadlineCounts() throws IOException {
+        var says = shop.settings.folders().run().resolve("watchdog-says");
+        watchdog.witnessBy(Optional.of(Posix.bootTime().plusMinutes(1).toNanos()));
+        assertThat(arm(Duration.ofMinutes(2))).isEqualTo(new Arming.Armed());
+        watchdog.disarm();
+        int eaten = eaten().length();
+        await().until(() -> eaten().length() > eaten + 5);
+        assertThat(eaten().substring(eaten)).doesNotContain("V");
+        arm(Duration.ofMinutes(2));
+
+        watchdog.witnessBy(Optional.of(Posix.bootTime().toNanos()));
+
+        await().until(() -> Files.readString(says).equals("starving\n"));
+    }
 }

@@ -274,6 +274,11 @@ public final class MembershipAssembly implements Membership {
         return () -> heartbeats.state().leaseUntil();
     }
 
+    /** When this voter may last have given that node a lease. */
+    public long grantedAt(NodeName node) {
+        return heartbeats.state().grantedAt(node, clock.nanos());
+    }
+
     /** The incarnation for which this node asks for a lease. */
     public Incarnation leaseHolder() {
         return heartbeats.state().leaseHolder();

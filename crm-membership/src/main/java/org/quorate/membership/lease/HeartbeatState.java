@@ -11,6 +11,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.Lease;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.Owner;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 
@@ -108,5 +109,10 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
         long asOf = contact.majorityAsOf(applied.standings());
         long since = asOf == Majority.NONE ? book.startedAt() : asOf;
         return new MembershipView(ages, contact.hears(), Duration.ofNanos(now - since), counts());
+    }
+
+    /** When this voter may last have answered "member" to any incarnation of that node. */
+    public long grantedAt(NodeName node, long now) {
+        return now - book.memberAge(new Owner(node, Incarnation.NONE), now);
     }
 }

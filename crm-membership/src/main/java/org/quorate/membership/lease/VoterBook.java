@@ -62,9 +62,12 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
                 indexes.size() == times.size() ? indexes : indexes.only(times::has), memberAnswers, former);
     }
 
-    /** The age of the last "member" answer. Defaults to the uptime, as an earlier life may have given one. */
+    /**
+     * The age of the last "member" answer. Defaults to the uptime, as an earlier life may have given one.
+     * {@link Incarnation#NONE} means any incarnation.
+     */
     long memberAge(Owner owner, long now) {
-        return now - memberAnswers.get(owner, startedAt);
+        return now - newest(memberAnswers, owner);
     }
 
     /** How long the node has not been heard. {@link Incarnation#NONE} means any incarnation. */
@@ -74,16 +77,20 @@ record VoterBook(long startedAt, Readings<Owner> heard, Readings<Owner> appliedI
 
     /** When the node was last heard, or the start of this life if it never was. */
     long lastHeardAt(Owner about) {
+        return newest(heard, about);
+    }
+
+    private long newest(Readings<Owner> times, Owner about) {
         if (about.incarnation().equals(Incarnation.NONE)) {
             long newest = startedAt;
-            for (int place = 0; place < heard.size(); place++) {
-                if (heard.keyAt(place).node().equals(about.node())) {
-                    newest = Math.max(newest, heard.valueAt(place));
+            for (int place = 0; place < times.size(); place++) {
+                if (times.keyAt(place).node().equals(about.node())) {
+                    newest = Math.max(newest, times.valueAt(place));
                 }
             }
             return newest;
         }
-        return heard.get(about, startedAt);
+        return times.get(about, startedAt);
     }
 
     /** In order, each once. */

@@ -14,8 +14,9 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
 
 /**
- * {@code crm demo mysql}: cuts the database machine's power during writes, and checks that no row is lost
- * in the failover. A step that times out throws an IOException that names the awaited condition.
+ * {@code crm demo mysql} and {@code witness}: cuts the database machine's power during writes, and checks
+ * that no row is lost in the failover. A step that times out throws an IOException that names the awaited
+ * condition.
  */
 final class DatabaseStory {
 
@@ -58,11 +59,13 @@ final class DatabaseStory {
 
     private static LabCluster play(Lab lab, Path home, Display display, Play play) throws IOException {
         try (display) {
-            display.heading("Quorate: a database on two machines and an arbiter");
+            display.heading(
+                    "Quorate: a database on two machines and " + (isPair(lab) ? "a witness" : "an arbiter"));
             display.event("lab",
                     "n1 and n2 have power, each with a kernel, a disk and a watchdog of its own");
             var cluster = LabCluster.setUp(lab,
-                    new LabCluster.Plan("demo", home, ARBITERS, LabCluster.Security.TLS));
+                    new LabCluster.Plan("demo", home, isPair(lab) ? List.of() : ARBITERS,
+                            LabCluster.Security.TLS));
             var database = new MysqlDrbd(home);
             try (var stage = new Stage(display, cluster, database)) {
                 var story = new DatabaseStory(display, stage, database);
@@ -71,6 +74,10 @@ final class DatabaseStory {
             }
             return cluster;
         }
+    }
+
+    private static boolean isPair(Lab lab) {
+        return lab.nodes().size() == 2;
     }
 
     private void part(String title) {
@@ -82,10 +89,16 @@ final class DatabaseStory {
         var begun = System.nanoTime();
         var cluster = stage.cluster();
         display.event("lab", "joins the disks (DRBD) and makes the database");
+        if (isPair(stage.lab())) {
+            MysqlDrbd.enableWatchdogs(cluster);
+        }
         database.start(cluster);
         stage.await("all nodes are members", LIMIT,
                 () -> stage.view().isQuorate() && stage.view().members() == stage.lab().nodes().size());
         stage.crm("configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
+        if (isPair(stage.lab())) {
+            stage.crm("cluster", "witness", "add", MachineNode.SHARED_DISK);
+        }
         stage.loadService();
         stage.await("the database accepts writes", LIMIT,
                 () -> stage.poller().firstGoodSince(begun).isPresent());

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabPlan;
+import org.quorate.crmsh.lab.NamespaceSupport;
 
 /**
  * The entry point of {@code crm demo}, which shows a real failover between three local nodes. The nodes and
@@ -20,7 +20,7 @@ public final class Demo {
     private static final int PAUSE_MS = 1200;
 
     private static final String HELP = """
-            usage: crm demo [mysql|pair] [--plain] [--no-prompt] [--measure [RUNS]]
+            usage: crm demo [mysql|witness|pair] [--plain] [--no-prompt] [--measure [RUNS]]
 
             Starts three nodes on this machine, each in its own network namespace, and loads
             config-examples/web-vip. It shows what a client sees when the active node dies, when
@@ -32,6 +32,7 @@ public final class Demo {
             each, and an arbiter (config-examples/mysql-drbd). The machine that serves loses its
             power while a client writes; no acknowledged row is lost.
 
+            With witness: the same on two machines only, with a shared disk as their witness.
             With pair: an address on two machines only (config-examples/pair-gateway),
             through a power loss and a pulled cable.
 
@@ -103,11 +104,12 @@ public final class Demo {
             case WEB -> LabPlan.of("n1", "n2", "n3");
             case PAIR -> LabPlan.of("n1", "n2");
             case MYSQL -> MysqlDrbd.plan();
+            case WITNESS -> MysqlDrbd.pair();
         };
         try (var lab = Lab.open(plan)) {
             var cluster = switch (subject) {
                 case WEB, PAIR -> play(lab, home, isLive);
-                case MYSQL -> DatabaseStory.tell(lab, home, Display.open(isLive));
+                case MYSQL, WITNESS -> DatabaseStory.tell(lab, home, Display.open(isLive));
             };
             if (isLive && wantsPrompt) {
                 explainPrompt(subject, cluster);
@@ -124,10 +126,12 @@ public final class Demo {
                     "The cluster is still running. You are on "
                             + DemoPrompt.node(cluster).name()
                             + ". Things to try:");
-            var resource = subject == DemoOptions.Subject.MYSQL ? "disk" : "web";
+            boolean isDatabase = subject == DemoOptions.Subject.MYSQL
+                    || subject == DemoOptions.Subject.WITNESS;
+            var resource = isDatabase ? "disk" : "web";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
             display.say("  survive             history incident");
-            if (subject != DemoOptions.Subject.MYSQL) {
+            if (!isDatabase) {
                 display.say("Its page; the browser warns once, because the cluster made the certificate:");
                 display.say(DemoPage.address(cluster));
             }

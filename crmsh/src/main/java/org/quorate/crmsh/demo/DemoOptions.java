@@ -12,7 +12,7 @@ sealed interface DemoOptions {
 
     /** The service that the cluster runs. */
     enum Subject {
-        WEB, MYSQL, PAIR
+        WEB, MYSQL, PAIR, WITNESS
     }
 
     /** The output style. */
@@ -41,6 +41,7 @@ sealed interface DemoOptions {
             switch (words.get(i)) {
                 case "mysql" -> subject = Subject.MYSQL;
                 case "pair" -> subject = Subject.PAIR;
+                case "witness" -> subject = Subject.WITNESS;
                 case "--plain" -> looks = Looks.PLAIN;
                 case "--no-prompt" -> end = End.QUIT;
                 case "--help", "-h" -> {
@@ -53,7 +54,7 @@ sealed interface DemoOptions {
                     return new Wrong(words.get(i).startsWith("-")
                             ? "unknown option '" + words.get(i) + "'"
                             : "no demonstration of '" + words.get(i)
-                                    + "'; try: crm demo mysql, or crm demo pair");
+                                    + "'; try: crm demo mysql, crm demo witness, or crm demo pair");
                 }
             }
         }
@@ -63,6 +64,9 @@ sealed interface DemoOptions {
     private static DemoOptions measure(Subject subject, List<String> words) {
         if (subject == Subject.PAIR) {
             return new Wrong("a pair is measured by ./verify --compare pair");
+        }
+        if (subject == Subject.WITNESS) {
+            return new Wrong("a witness is measured by ./verify --pair RUNS disk");
         }
         if (words.isEmpty()) {
             return new Measure(subject, subject == Subject.WEB ? RUNS : FEW_RUNS);

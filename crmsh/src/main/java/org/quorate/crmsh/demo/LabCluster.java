@@ -1,10 +1,10 @@
 package org.quorate.crmsh.demo;
 
-import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -198,11 +198,16 @@ public final class LabCluster {
 
     /** Runs {@code crm} on that node. */
     public Output crm(LabNode node, String... words) throws IOException {
+        return crm(node, Map.of(), List.of(words));
+    }
+
+    public Output crm(LabNode node, Map<String, String> variables, List<String> words) throws IOException {
         var command = new ArrayList<>(
                 List.of("env", "QUORATE_SETTINGS=" + folder(node).resolve("quorated.conf")));
         environment(node).forEach((name, value) -> command.add(name + "=" + value));
+        variables.forEach((name, value) -> command.add(name + "=" + value));
         command.add(program("crm"));
-        command.addAll(List.of(words));
+        command.addAll(words);
         return node.exec(command, COMMAND_LIMIT);
     }
 

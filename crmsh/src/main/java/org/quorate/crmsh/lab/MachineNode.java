@@ -21,6 +21,8 @@ public final class MachineNode extends PluggedNode {
     public static final Map<String, String> FOR_JAVA = Map.of("QUORATE_JAVA_OPTS",
             "-XX:AOTMode=off -XX:-BytecodeVerificationRemote");
 
+    /** A small disk that all machines of a lab share. */
+    public static final String SHARED_DISK = "/dev/ubda";
     private static final Duration BOOT = Duration.ofSeconds(90);
     private static final Duration POWER_OFF = Duration.ofSeconds(10);
 

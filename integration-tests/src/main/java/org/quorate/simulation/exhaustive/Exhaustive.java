@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 import org.quorate.simulation.exhaustive.Instance.Limits;
 import org.quorate.simulation.exhaustive.Instance.Opening;
 import org.quorate.simulation.exhaustive.Instance.Owned;
+import org.quorate.simulation.witness.WitnessCase;
+import org.quorate.simulation.witness.WitnessSearch;
 import org.quorate.simulation.world.Seams;
 
 /** Searches the instances of one size, each completely or up to its state limit. */
@@ -42,6 +44,12 @@ public final class Exhaustive {
             System.out.println(result);
             result.story().forEach(line -> System.out.println("  " + line));
             violated |= result.isViolated();
+        }
+        for (var searched : WitnessCase.ofSize(Integer.parseInt(size))) {
+            var result = WitnessSearch.of(searched, new Seams());
+            System.out.println(result);
+            result.story().forEach(line -> System.out.println("  " + line));
+            violated |= !result.story().isEmpty();
         }
         System.exit(violated ? 1 : 0);
     }

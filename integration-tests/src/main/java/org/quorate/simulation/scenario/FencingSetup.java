@@ -12,6 +12,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.NvSet;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
 
@@ -64,7 +65,8 @@ public record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguard
         var list = String.join(" ", hosts.stream().map(NodeName::value).toList());
         for (var device : devices) {
             var agent = Map.of(UNREAD_DISK, SBD, FencingDraw.SECOND_DEVICE, REPORTING_POWER)
-                    .getOrDefault(device, AGENT);
+                    .getOrDefault(device,
+                            WitnessKind.among(List.of(device)).isPresent() ? WitnessAgents.OWN : AGENT);
             edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(device, agent,
                     List.of(NvSet.of(new TreeMap<>(Map.of("pcmk_host_list", list)))), List.of(),
                     SimulatedCib.operations())));

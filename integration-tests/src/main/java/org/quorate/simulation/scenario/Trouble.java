@@ -98,6 +98,10 @@ public sealed interface Trouble {
     record BadSwitch(long at, long length, ResourceId device,
             SwitchFault fault) implements Trouble {}
 
+    /** One disk of the witness, or its object, misbehaves towards these nodes as a fence device can. */
+    record BadWitness(long at, long length, List<NodeName> nodes, int copy,
+            SwitchFault fault) implements Trouble {}
+
     /**
      * A machine is unplugged. After {@code length} an operator confirms it dead. After the same time again it
      * is plugged in, whether or not the cluster has processed the confirmation.

@@ -9,6 +9,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
+import org.quorate.witness.Duty;
 
 /** A property that must always hold. Each has its own class and aborts the run with a {@link Violation}. */
 public interface Invariant {
@@ -48,6 +49,9 @@ public interface Invariant {
 
     /** A fence device was asked for a machine's power, and that is off. */
     default void foundOff(Machine machine) {}
+
+    /** Called before the watchdog resets a machine that has submitted to the witness. */
+    default void starves(Machine machine, Duty duty) {}
 
     /** Called when a machine loses power. */
     default void off(Machine machine) {}

@@ -178,6 +178,7 @@ public final class Machine {
     void exit(String why) {
         world.trace().add(this, () -> "daemon ends: " + why);
         if (daemon != null) {
+            daemon.witness().close();
             var known = daemon.state().nodes().get(name);
             if (known != null && known.presence() == NodeStatus.Presence.RESTARTING && !isShuttingDown) {
                 world.happened(FaultEffect.RESTARTED);
@@ -280,7 +281,7 @@ public final class Machine {
                 world.graces().hasWatchdog(name) ? SimulatedWatchdog.RESET_TAKES : Duration.ZERO);
     }
 
-    Boot currentBoot() {
+    public Boot currentBoot() {
         return new Boot("machine of " + name, "boot " + boots);
     }
 

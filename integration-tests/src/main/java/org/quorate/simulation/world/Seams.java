@@ -22,6 +22,11 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.apply.Apply;
 import org.quorate.status.Lapse;
+import org.quorate.witness.Leases;
+import org.quorate.witness.WitnessController;
+import org.quorate.witness.WitnessEvent;
+import org.quorate.witness.WitnessSight;
+import org.quorate.witness.WitnessState;
 
 /**
  * Hooks between the pure parts of the product. By default they pass everything on unchanged. A test plants a
@@ -133,6 +138,16 @@ public class Seams {
 
     /** Whether a restarted daemon lets the previous daemon's agents keep running. */
     public boolean newLifeSparesAgents() {
+        return false;
+    }
+
+    public WitnessController.Step step(WitnessState state, WitnessEvent event, WitnessSight sight,
+            Leases leases, long now) {
+        return WitnessController.step(state, event, sight, leases, now);
+    }
+
+    /** Whether an object store takes a write whatever its condition. */
+    public boolean storeIgnoresConditions() {
         return false;
     }
 }

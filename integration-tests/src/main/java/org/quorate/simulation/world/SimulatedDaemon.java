@@ -40,6 +40,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
     private final SimulatedEffects performer;
     private final SimulatedVoterKeeper keeper = new SimulatedVoterKeeper(this);
     private final SimulatedPairKeeper pair;
+    private final SimulatedWitnessKeeper witness;
     private ClusterState state = ClusterState.EMPTY;
     private long commandIndex = -1;
     private long calls;
@@ -64,6 +65,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
                         machine.traits(), inheritance, pausing)),
                 DcState.initial(machine.name()), performer);
         pair = new SimulatedPairKeeper(this);
+        witness = new SimulatedWitnessKeeper(this);
     }
 
     void begin() {
@@ -168,6 +170,10 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
 
     public boolean isQuorate() {
         return isQuorate;
+    }
+
+    SimulatedWitnessKeeper witness() {
+        return witness;
     }
 
     SimulatedPairKeeper pair() {
@@ -275,14 +281,17 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
         loops.stateChanged();
         keeper.look();
         pair.update();
+        witness.update();
     }
 
     private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 machine.recordLeaseEnd(mine, until);
+                witness.renewed(until - lease.toNanos());
                 if (!isQuorate) {
                     isQuorate = true;
+                    witness.update();
                     pair.update();
                 }
                 loops.offer(new NodeEvent.LeaseHeld(mine, until, lease));
@@ -308,7 +317,10 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
                 loops.offer(new DcEvent.NodeSilent(node, incarnation, stood,
                         "its log is stuck at " + index + " for "
                                 + stood.toMillis() + " ms"));
-            case MembershipEvent.TakeoverCleared(var question) -> performer.takeoverCleared(question);
+            case MembershipEvent.TakeoverCleared(var question) -> {
+                performer.takeoverCleared(question);
+                witness.takeoverCleared(question);
+            }
             case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
                 machine.world().trace().add(machine, event::toString);
             case MembershipEvent.LogFailed _ ->

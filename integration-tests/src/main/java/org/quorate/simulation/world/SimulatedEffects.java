@@ -2,10 +2,14 @@ package org.quorate.simulation.world;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.dc.DcEvent;
 import org.quorate.decision.StopgapPlan;
+import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.model.ResourceId;
 import org.quorate.node.JoinConditions;
@@ -13,6 +17,7 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.simulation.environment.FaultEffect;
+import org.quorate.simulation.scenario.WitnessKind;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.work.ActionId;
@@ -147,9 +152,15 @@ final class SimulatedEffects {
     private void fence(ActionId action, Work.Fence fence) {
         var world = machine.world();
         long asked = world.agenda().now();
-        world.powerSwitch().reboot(fence.device(), world.machine(fence.target()), fence.timeout(),
-                outcome -> daemon.life().run(() -> daemon.loops().offer(new NodeEvent.ActionEnded(action,
-                        outcome, Duration.ofNanos(world.agenda().now() - asked)))));
+        Consumer<AgentOutcome> told = outcome -> daemon.life().run(() -> daemon.loops().offer(
+                new NodeEvent.ActionEnded(action, outcome, Duration.ofNanos(world.agenda().now() - asked))));
+        if (WitnessKind.among(List.of(fence.device())).isEmpty()) {
+            world.powerSwitch().reboot(fence.device(), world.machine(fence.target()), fence.timeout(), told);
+            return;
+        }
+        WitnessOrder.of(daemon.state(), fence).ifPresentOrElse(
+                order -> daemon.witness().fence(order, outcome -> told.accept(outcome.toAgentOutcome())),
+                () -> told.accept(new AgentOutcome.CouldNotRun("not submitted")));
     }
 
     /** Mirrors the daemon's {@code JoinGate}. */

@@ -3,6 +3,7 @@ package org.quorate.simulation.world;
 import java.util.TreeMap;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.FenceOrder;
+import org.quorate.agent.FenceOutcome;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
@@ -29,6 +30,7 @@ final class SimulatedPairKeeper {
     private long steps;
     /** The number of the shot whose answer is awaited; 0 for none. */
     private long shot;
+    private Runnable holdFire = () -> {};
 
     SimulatedPairKeeper(SimulatedDaemon daemon) {
         this.daemon = daemon;
@@ -91,7 +93,12 @@ final class SimulatedPairKeeper {
             case PairEffect.Shoot(var order) -> shoot(order);
             case PairEffect.AskPower(var question, var askedAt) -> world.powerSwitch().askPower(question,
                     () -> daemon.life().in(0, () -> step(new PairEvent.FoundOff(askedAt))));
-            case PairEffect.HoldFire() -> shotEnded(shot, false);
+            case PairEffect.Condemn(var order) -> {
+                world.shoots(machine, world.machine(order.target()));
+                holdFire = daemon.witness().fence(order, outcome -> daemon.life().in(0,
+                        () -> step(new PairEvent.ShotEnded(outcome instanceof FenceOutcome.Done))));
+            }
+            case PairEffect.HoldFire() -> holdFire.run();
             case PairEffect.PowerOn(var order) ->
                 world.powerSwitch().turnOn(world.machine(new NodeName(order.target())));
             case PairEffect.Propose(var command) -> daemon.submit(command, SUBMIT_LIMIT, _ -> update());
@@ -137,6 +144,7 @@ final class SimulatedPairKeeper {
         world.shoots(machine, target);
         long mine = steps;
         shot = mine;
+        holdFire = () -> shotEnded(mine, false);
         world.powerSwitch().turnOff(new ResourceId(order.devices().getFirst().id()), target, order.timeout(),
                 outcome -> shotEnded(mine, outcome.code() == ExitCode.OK));
     }

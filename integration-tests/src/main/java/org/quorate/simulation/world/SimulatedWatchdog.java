@@ -11,7 +11,7 @@ public final class SimulatedWatchdog {
     /** The longest time from the guardian's last decision to feed the watchdog until the reset. */
     public static final Duration RESET_TAKES = Duration.ofMillis(2500);
     /** How much sooner the reset may come. */
-    private static final long EARLY = 1_500_000_000L;
+    static final long EARLY = 1_500_000_000L;
 
     private final Machine machine;
     private GuardOrders orders = GuardOrders.NONE;

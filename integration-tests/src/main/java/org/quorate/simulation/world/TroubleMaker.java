@@ -88,6 +88,7 @@ public final class TroubleMaker {
             case Trouble.Upgrade _ -> world.plannedWork().upgrade();
             case Trouble.RestartedByHand _ -> world.plannedWork().restartByHand();
             case Trouble.BadSwitch bad -> addFault(bad);
+            case Trouble.BadWitness bad -> later(bad.length(), world.witness().addFault(bad));
             case Trouble.ConfirmedDead(_, var length, var node) ->
                 confirmedDead(world.machine(node), length);
             case Trouble.Operation(_, var act, var node) -> operate(act, node);

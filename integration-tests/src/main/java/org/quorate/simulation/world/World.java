@@ -2,6 +2,7 @@ package org.quorate.simulation.world;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +27,7 @@ import org.quorate.simulation.scenario.SimulatedCib;
 import org.quorate.simulation.scenario.Trouble.Moment;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.work.ActionId;
+import org.quorate.witness.Duty;
 
 /** A whole simulated cluster and its environment. */
 public final class World {
@@ -56,6 +58,7 @@ public final class World {
     private final FencingSetup power;
     private final GraceSetup graces;
     private final SimulatedPowerSwitch powerSwitch;
+    private final SimulatedWitness witness;
     private final FaultEffectCounts happenings = new FaultEffectCounts();
     private final long seed;
     private long disturbedUntil;
@@ -68,6 +71,7 @@ public final class World {
         power = scenario.power();
         graces = scenario.graces();
         powerSwitch = new SimulatedPowerSwitch(this, Dice.of(scenario.seed() * 31));
+        witness = new SimulatedWitness(this, Dice.of(scenario.seed() * 71));
         stepInvariants = invariants.stream().filter(Invariant::checksAfterStep).toList();
         trace = new Trace(agenda, reader);
         var all = Dice.of(scenario.seed());
@@ -155,6 +159,14 @@ public final class World {
         return powerSwitch;
     }
 
+    SimulatedWitness witness() {
+        return witness;
+    }
+
+    void starves(Machine machine, Duty duty) {
+        invariants.forEach(invariant -> invariant.starves(machine, duty));
+    }
+
     /** Counts a fault that took effect. */
     void happened(Enum<?> what) {
         happenings.note(what);
@@ -174,6 +186,7 @@ public final class World {
     }
 
     void off(Machine machine) {
+        witness.keep(machine, Optional.empty());
         invariants.forEach(invariant -> invariant.off(machine));
     }
 

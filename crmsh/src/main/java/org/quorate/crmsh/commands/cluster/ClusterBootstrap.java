@@ -191,7 +191,7 @@ final class ClusterBootstrap {
             throw Refusal.because(options.words().getFirst() + ": " + insteadOf(options.words().getFirst()));
         }
         if (options.has("--sbd-device")) {
-            throw Refusal.because(insteadOf("sbd") + "; -S sets that up");
+            throw Refusal.because(insteadOf("sbd") + "; -S sets the watchdog up");
         }
         if (Stream.of("--ocfs2-device", "--cluster-lvm2", "--mount-point").anyMatch(options::has)) {
             throw Refusal.because(insteadOf("ocfs2"));

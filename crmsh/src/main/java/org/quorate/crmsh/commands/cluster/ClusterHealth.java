@@ -17,6 +17,7 @@ import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusFailures;
 import org.quorate.model.AgentName;
 import org.quorate.model.FencingProof;
+import org.quorate.model.WitnessAgents;
 import org.quorate.model.text.EnumWords;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
@@ -133,7 +134,7 @@ final class ClusterHealth {
         var devices = status.primitives().stream()
                 .filter(each -> each.agent().flatMap(AgentName::parse)
                         .filter(agent -> agent.standard().equals("stonith")
-                                && FencingProof.doubt(agent).isEmpty())
+                                && (FencingProof.doubt(agent).isEmpty() || agent.equals(WitnessAgents.OWN)))
                         .isPresent())
                 .map(ResourceLine::id).toList();
         if (devices.isEmpty() || !(session.api().tryGet("/v1/history/fencings",
@@ -177,6 +178,10 @@ final class ClusterHealth {
                             .forEach(node -> found.add(voter.node() + " does not hear " + node)));
         }
         for (var resource : status.resources()) {
+            if (resource.agent().flatMap(AgentName::parse).filter(WitnessAgents::include).isPresent()) {
+                resource.troubles().warnings().forEach(
+                        warning -> found.add("the witness on " + warning.node() + ": " + warning.why()));
+            }
             resource.troubles().failures()
                     .forEach(failure -> found.add(resource.id() + ": " + StatusFailures.failed(failure)));
         }

@@ -91,6 +91,7 @@ public final class ClusterLevel implements Level {
         all.addAll(new VoterCommands(session).commands());
         all.addAll(new KeyCommands(session).commands());
         all.add(new LinkCommand(session).command());
+        all.add(new WitnessCommand(session).command());
         commands = List.copyOf(all);
     }
 

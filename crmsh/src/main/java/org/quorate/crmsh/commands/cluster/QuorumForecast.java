@@ -48,7 +48,8 @@ final class QuorumForecast {
             case 1 -> Optional.of("one voter is left: there is no failover");
             case 2 ->
                 Optional.of("two voters are left: when one of them fails, the other takes over its data "
-                        + "only with a fence device; without one, add a third, such as an arbiter");
+                        + "only with a fence device or a witness; without one, "
+                        + "add a third, such as an arbiter");
             default -> Optional.empty();
         };
     }

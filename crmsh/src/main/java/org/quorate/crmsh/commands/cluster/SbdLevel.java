@@ -14,8 +14,8 @@ import org.quorate.status.NodeLine;
 /** {@code crm sbd}: how nodes fence themselves. The other commands name what replaces SBD. */
 public final class SbdLevel implements Level {
 
-    static final String ADVICE = "there is no SBD. A node that loses its lease stops its own resources;"
-            + " 'watchdog = auto' in quorated.conf resets one that hangs";
+    static final String ADVICE = "there is no SBD daemon. 'watchdog = auto' in quorated.conf resets a node "
+            + "that hangs, and 'crm cluster witness add DISK' puts SBD's disk to use";
 
     private final Session session;
     private final List<ShellCommand> commands;
@@ -26,7 +26,7 @@ public final class SbdLevel implements Level {
                 ShellCommand.replaced("configure",
                         ADVICE + "; the timeouts follow the property failure-detection"),
                 ShellCommand.replaced("device",
-                        "no shared disk is needed; an arbiter breaks ties: crm cluster add"),
+                        "a shared disk is a witness here: crm cluster witness add DISK"),
                 ShellCommand.replaced("purge",
                         "set 'watchdog = none' in quorated.conf, then: crm cluster restart"));
     }

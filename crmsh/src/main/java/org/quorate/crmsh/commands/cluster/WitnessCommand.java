@@ -1,0 +1,176 @@
+package org.quorate.crmsh.commands.cluster;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.CommandOptions;
+import org.quorate.crmsh.commands.session.ExitStatus;
+import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellCommand;
+
+/** {@code cluster witness}: adds, shows or removes the disk or object by which nodes fence each other. */
+record WitnessCommand(Session session) {
+
+    private static final String PATH = "/v1/cluster/witness";
+    /** Each node has 24 s for each step of its trial, and usually needs less than one. */
+    private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final String METADATA_SERVICE = "http://169.254.169.254";
+    /** The parameter that each option sets. */
+    private static final Map<String, String> PARAMETERS = Map.of("--endpoint", "endpoint", "--region",
+            "region", "--access-key", "access_key", "--identity-endpoint", "identity", "--client-id",
+            "client_id", "--proxy", "proxy", "--ca-file", "ca_file");
+
+    ShellCommand command() {
+        return ShellCommand.of("witness", "add <disk> ...|add <url> [<option> ...]|status|remove",
+                ShellCommand.Arity.atLeast(1), this::run).withJson();
+    }
+
+    private void run(Arguments arguments) {
+        var verb = arguments.choice(0, "add", "status", "remove");
+        if (!verb.equals("add") && arguments.size() > 1) {
+            throw Refusal.usage("witness " + verb + ": takes nothing more, got '" + arguments.text(1) + "'");
+        }
+        session.requireCluster();
+        var said = switch (verb) {
+            case "add" -> add(arguments);
+            case "remove" -> remove();
+            default -> session.get(PATH);
+        };
+        if (arguments.wantsJson()) {
+            session.say(said.value());
+        } else {
+            (verb.equals("remove") ? removed(said) : described(said, verb.equals("add")))
+                    .forEach(session::say);
+        }
+        if (said.list("nodes", node -> node.has("trouble")).contains(true) || !said.flag("quorate", true)) {
+            throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
+        }
+    }
+
+    private JsonAt add(Arguments arguments) {
+        var options = new CommandOptions(arguments,
+                Stream.concat(Stream.of("--force", "--identity"),
+                        PARAMETERS.keySet().stream().sorted().map(name -> name + "="))
+                        .toArray(String[]::new));
+        var parameters = parameters(options);
+        confirm("Each node arms its watchdog, and earlier releases " + "cannot run this cluster afterwards.");
+        // crm --force only answers questions. Destroying data takes the command's own option.
+        return session.api()
+                .accept(session.api().tryPost(PATH + "/add", Json.object()
+                        .put("parameters", Json.texts(parameters)).put("force", options.has("--force")),
+                        LIMIT));
+    }
+
+    private Map<String, String> parameters(CommandOptions options) {
+        var places = options.words().subList(1, options.words().size());
+        var parameters = new TreeMap<String, String>();
+        if (options.has("--identity")) {
+            parameters.put("identity", METADATA_SERVICE);
+        }
+        PARAMETERS.forEach(
+                (option, name) -> options.value(option).ifPresent(value -> parameters.put(name, value)));
+        if (!places.isEmpty() && places.stream().allMatch(place -> place.startsWith("/"))) {
+            if (!parameters.isEmpty()) {
+                throw Refusal.usage("witness add: a disk takes no option but --force");
+            }
+            return Map.of("devices", String.join(",", places));
+        }
+        if (places.size() != 1 || !places.getFirst().contains("://")) {
+            throw Refusal.usage("witness add: expected /dev/disk/by-id/..., "
+                    + "https://ACCOUNT.blob.core.windows.net/CONTAINER or s3://BUCKET");
+        }
+        parameters.put("url", places.getFirst());
+        if (!parameters.containsKey("identity")) {
+            boolean isS3 = places.getFirst().startsWith("s3:");
+            if (isS3) {
+                parameters.computeIfAbsent("access_key",
+                        _ -> credential("AWS_ACCESS_KEY_ID", "access key id"));
+            }
+            parameters.put("secret",
+                    isS3
+                            ? credential("AWS_SECRET_ACCESS_KEY", "secret access key")
+                            : credential("AZURE_STORAGE_KEY", "key of the storage account"));
+        }
+        return parameters;
+    }
+
+    /** No option takes a key, because it would appear in the process list and the history. */
+    private String credential(String variable, String words) {
+        return Optional.ofNullable(session.environment().get(variable))
+                .or(() -> session.screen().askSecret(words + ": ")).map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .orElseThrow(() -> Refusal.usage(
+                        "witness add: type the " + words + ", set " + variable + ", or use --identity"));
+    }
+
+    private JsonAt remove() {
+        confirm("Without another fence device, a pair's data then waits "
+                + "for an operator when a node dies.");
+        return session.api().accept(session.api().tryPost(PATH + "/remove", Json.object(), LIMIT));
+    }
+
+    private void confirm(String consequence) {
+        if (session.isAtPrompt() && !session.confirms(consequence + " Go on?")) {
+            throw Refusal.because("nothing was done");
+        }
+    }
+
+    private static List<String> removed(JsonAt said) {
+        var lines = new ArrayList<>(List.of(said.flag("unnecessary", false)
+                ? "the cluster has no witness"
+                : "the witness is removed; see what the cluster survives now: crm survive"));
+        lines.addAll(said.list("submitted",
+                node -> node.text() + " has not withdrawn yet, and needs the witness until it has"));
+        return lines;
+    }
+
+    private static List<String> described(JsonAt said, boolean isNew) {
+        if (!said.has("place")) {
+            return List.of("the cluster has no witness; see: crm help cluster witness");
+        }
+        var lines = new ArrayList<>(List.of("witness: " + said.text("place")));
+        if (!said.flag("quorate", false)) {
+            lines.add("this node has no quorum, so the following may be out of date");
+        }
+        var nodes = said.field("nodes").items();
+        nodes.forEach(node -> lines.add("  " + node.text("node") + ": " + standing(node)));
+        if (isNew && nodes.stream().allMatch(node -> node.flag("submitted", false) && !node.has("trouble"))) {
+            lines.addAll(List.of(
+                    "The data now survives the loss of one node, of the network "
+                            + "between the nodes, or of the witness.",
+                    "Limit: a node that loses both the cluster and the witness for "
+                            + seconds(nodes.stream().map(node -> node.field("outlasts").duration())
+                                    .min(Duration::compareTo).orElseThrow())
+                            + " is reset, in a blackout every node. Reach the witness by "
+                            + "another path, or set a longer grace.",
+                    "Limit: a hypervisor that pauses a machine pauses softdog too, so a pause "
+                            + "that outlasts the takeover can give the data two owners.",
+                    "Prove it with: crm drill fence NODE"));
+        }
+        return lines;
+    }
+
+    private static String standing(JsonAt node) {
+        if (!node.flag("online", false)) {
+            return "is offline";
+        }
+        return node.maybe("trouble").map(JsonAt::text).orElseGet(() -> node.flag("submitted", false)
+                ? "has submitted; it is taken over " + seconds(node.field("fencedAfter").duration())
+                        + " after it falls silent"
+                : "has not submitted, because it is alone, leaves or is in maintenance, or "
+                        + "the witness is stopped or in none of its fencing levels");
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
+}

@@ -1,0 +1,5 @@
+/** The exhaustive search of the witness (docs/simulation.md). */
+@NullMarked
+package org.quorate.simulation.witness;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,163 @@
+package org.quorate.machines;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
+import org.quorate.codec.JsonAt;
+import org.quorate.crmsh.demo.MysqlDrbd;
+import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.LabProcess;
+import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.crmsh.lab.Output;
+import org.quorate.faults.ProgressPrinter;
+import org.quorate.witness.ObjectServer;
+
+/** {@code ./verify --pair RUNS WITNESS}: softdog, and the witness that {@code QUORATE_WITNESS} names. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WitnessTrial extends DatabasePair {
+
+    private static final String RESET = "softdog: Initiating system reboot";
+    /** A link to the shared disk, so that a machine can lose it. */
+    private static final String DISK = "/dev/witness";
+
+    private final String kind = System.getenv().getOrDefault("QUORATE_WITNESS", "disk");
+    private Optional<LabProcess> server = Optional.empty();
+
+    @BeforeAll
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void start() throws IOException {
+        MysqlDrbd.enableWatchdogs(test.cluster());
+        example.start(test.cluster());
+        test.prepareWith(node -> {
+            example.prepare(node);
+            node.exec("ln", "-sf", MachineNode.SHARED_DISK, DISK);
+        });
+        test.mend();
+        var node = test.node("n1");
+        test.crm(node, "configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
+        reachWitness(true);
+        if (kind.equals("disk")) {
+            ProgressPrinter.say(test.crm(node, "cluster", "witness", "add", DISK).text());
+        } else {
+            var store = ObjectServer.valueOf(kind.toUpperCase(Locale.ROOT));
+            server = Optional.of(store.startIn(test));
+            assertThat(store.addTo(test, ObjectServer.KEY).text()).contains("survives");
+        }
+        test.crm(node, "configure", "load", "update", example.writeTo(node).toString());
+        mend();
+    }
+
+    private void reachWitness(boolean isThere) throws IOException {
+        if (server.isPresent()) {
+            server.get().signal(isThere ? "CONT" : "STOP");
+        }
+        for (var node : test.cluster().up()) {
+            assertThat(node.exec("ln", "-sf", isThere ? MachineNode.SHARED_DISK : "/dev/gone", DISK).exit())
+                    .isZero();
+        }
+    }
+
+    @Override
+    void mend() throws IOException {
+        super.mend();
+        awaitOfBoth("have submitted", node -> node.flag("submitted", false) && !node.has("trouble"));
+    }
+
+    private void awaitOfBoth(String what, Function<JsonAt, Boolean> condition) {
+        test.await("both " + what, LIMIT, () -> test.cluster().get(serving(), "/v1/cluster/witness")
+                .map(said -> said.list("nodes", condition)).equals(Optional.of(List.of(true, true))));
+    }
+
+    @Order(1)
+    @Test
+    void aPowerOffLosesNoAcknowledgedRow() throws IOException {
+        for (int run = 1; run <= runs; run++) {
+            var lost = serving();
+            var other = (MachineNode) test.another(lost);
+            int known = other.kernelLog().size();
+            long off = System.nanoTime();
+
+            lost.kill9();
+            test.await("the disk is promoted", LIMIT,
+                    () -> other.kernelLog().stream().skip(known).anyMatch(line -> line.contains(PROMOTION)));
+            long promotedMs = Duration.ofNanos(System.nanoTime() - off).toMillis();
+            test.await("the other machine serves", LIMIT,
+                    () -> writer.firstFromAnother(lost, off).isPresent());
+
+            finish("power-off " + run + ", promoted after " + promotedMs + " ms", off);
+        }
+    }
+
+    @Order(2)
+    @Test
+    void aCutCableCostsTheIdleMachine() throws IOException {
+        for (int run = 1; run <= runs; run++) {
+            var serves = serving();
+            var idle = (MachineNode) test.another(serves);
+            int known = idle.kernelLog().size();
+            int logged = test.log(serves).length();
+            long begun = System.nanoTime();
+
+            idle.cutTowards(serves);
+            serves.cutTowards(idle);
+            test.await("the survivor goes on alone", LIMIT,
+                    () -> test.log(serves).indexOf("warrant=fenced", logged) >= 0);
+
+            assertThat(idle.kernelLog().stream().skip(known)).anyMatch(line -> line.contains(RESET))
+                    .noneMatch(line -> line.contains(PROMOTION));
+            awaitRows();
+            serves.healTowards(idle);
+            finish("cut cable " + run, begun);
+        }
+    }
+
+    /** The witness stays dead for a minute for each run. */
+    @Order(3)
+    @Test
+    void aDeadWitnessAndAShortBlackoutLeaveTheSameProcess() throws IOException, InterruptedException {
+        var serves = serving();
+        var process = serves.exec("pidof", "mariadbd");
+        long begun = System.nanoTime();
+
+        reachWitness(false);
+        awaitOfBoth("warn", node -> node.has("trouble"));
+        serves.cutLink();
+        Thread.sleep(Duration.ofSeconds(3));
+        serves.healLink();
+        Thread.sleep(Duration.ofMinutes(runs));
+        reachWitness(true);
+
+        assertThat(test.cluster().up()).hasSize(2);
+        assertThat(serves.exec("pidof", "mariadbd")).isEqualTo(process).matches(Output::succeeded);
+        finish("dead witness and blackout", begun);
+    }
+
+    @Order(4)
+    @Test
+    void withoutPeerAndWitnessBothAreResetAndNoRowIsLost() throws IOException {
+        var idle = (MachineNode) test.another(serving());
+        int known = idle.kernelLog().size();
+        long begun = System.nanoTime();
+
+        reachWitness(false);
+        idle.cutLink();
+        test.await("both are reset", LIMIT, () -> test.lab().nodes().stream().noneMatch(LabNode::isAlive));
+        reachWitness(true);
+
+        assertThat(idle.kernelLog().stream().skip(known)).noneMatch(line -> line.contains(PROMOTION));
+        mend();
+        finish("both lost", begun);
+    }
+}
