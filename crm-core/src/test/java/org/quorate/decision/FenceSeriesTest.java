@@ -104,4 +104,19 @@ class FenceSeriesTest {
                 "fence n1 p1");
         assertThat(cluster.sleep()).hasSeconds(1);
     }
+
+    @Test
+    void theDevicesTakeTurnsAfterAStartAlsoWhenTheHistoryIsFull() {
+        var cluster = refusing("primitive p2 stonith:fence_dummy\nruns p2 n3\nfails fence p2 n1");
+        cluster.settle();
+        for (int attempt = 0; attempt < 40; attempt++) {
+            cluster.sleep();
+            cluster.settle();
+        }
+        cluster.pass(Duration.ofMillis(100));
+
+        cluster.apply(new Command.RestartResource("restart", new ResourceId("p1"), cluster.now()));
+
+        assertThat(cluster.settle()).contains("fence n1 p1", "fence n1 p2");
+    }
 }

@@ -18,13 +18,13 @@ public abstract class WitnessFixture {
 
     protected static final NodeName N1 = new NodeName("n1");
     protected static final NodeName N2 = new NodeName("n2");
-    protected static final WitnessTerms TERMS = new WitnessTerms("boot", 0, List.of("a"), 1,
+    public static final WitnessTerms TERMS = new WitnessTerms("boot", 0, List.of("a"), 1,
             Duration.ofSeconds(5), Duration.ofMillis(5500), Duration.ofMillis(2500));
 
     protected Story story = withWitness(Story.ofPair());
 
     /** Each node is in its second incarnation. */
-    protected static Story withWitness(Story story) {
+    public static Story withWitness(Story story) {
         story.state().nodes().keySet().forEach(node -> story.apply(join(story, node, "boot")));
         return story.crm("primitive witness stonith:witness params devices=/dev/a",
                 "primitive db ocf:heartbeat:Filesystem");

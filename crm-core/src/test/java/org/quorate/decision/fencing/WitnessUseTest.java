@@ -10,6 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.decision.Scheduler;
 import org.quorate.decision.rehearsal.DrillForecast;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
@@ -17,6 +18,7 @@ import org.quorate.decision.rehearsal.Rehearsal;
 import org.quorate.decision.rehearsal.Survival;
 import org.quorate.state.Mishap;
 import org.quorate.state.Story;
+import org.quorate.state.work.Work;
 import org.quorate.witness.WitnessFixture;
 
 /** When a witness counts as a fence device, and what the forecasts make of it. */
@@ -114,5 +116,41 @@ class WitnessUseTest extends WitnessFixture {
 
         assertThat(DrillForecast.ofNode(survival(), Mishap.FENCE, N1).fates()).singleElement()
                 .satisfies(fate -> assertThat(fate.back()).as(fate.toString()).isPresent());
+    }
+
+    @Test
+    void aStoppedWitnessIsNotRead() {
+        assertThat(WitnessUse.device(
+                story.crm("primitive witness stonith:witness meta target-role=Stopped").state(), N1, NOON))
+                .isEmpty();
+        assertThat(Shots.obstacle(story.state().configuration(), N2, NOON, true))
+                .contains("no fence device covers n2");
+    }
+
+    @Test
+    void theDcChoosesANodeThatReachesTheWitness() {
+        story = withWitness(Story.withGraces(3));
+        submitAll();
+        story.apply(report(N2, Optional.of(TERMS), "gone"));
+
+        story.set("n1", "terminate", "true");
+
+        assertThat(Scheduler.schedule(story.state(), NOON).transition().actions().stream()
+                .map(action -> action.work()).filter(Work.Fence.class::isInstance).map(Work::runsOn))
+                .containsExactly(Story.n("n3"));
+    }
+
+    @Test
+    void onlyANodeWithoutAWatchdogIsUnguardedAndItIsToldSo() {
+        assertThat(UnprovenDevices.warnings(story.state(), story.state().configuration())).isEmpty();
+
+        story.crm("primitive ping stonith:fence_heuristics_ping")
+                .apply(Story.joined("n2", 3, Story.UPGRADED));
+
+        assertThat(UnprovenDevices.unguarded(story.state(), NOON)).singleElement().asString()
+                .startsWith("n2 is unguarded");
+        assertThat(UnprovenDevices.warnings(story.state(), story.state().configuration())).satisfiesExactly(
+                witness -> assertThat(witness.message()).contains("n2 has no watchdog"),
+                ping -> assertThat(ping.message()).contains("cuts the power"));
     }
 }

@@ -3,7 +3,9 @@ package org.quorate.state.ownership;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.NOON;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -12,6 +14,7 @@ import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
+import org.quorate.model.Role;
 import org.quorate.state.Boot;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
@@ -137,5 +140,42 @@ class WitnessesTest extends WitnessFixture {
                 .admitted(new Voter(Story.n("a"), NodeStatus.Kind.ARBITER, 1, "a:1", List.of("a:2")), NOON);
 
         assertThat(Witnesses.longestPatience(story.state().withVoters(third))).hasMillis(8240);
+    }
+
+    @Test
+    void theTargetOfALiveMigrationCannotBeFenced() {
+        story.adopt(
+                Story.fresh(new Work.Run(N2, Story.i(2), Story.r("db"), Work.Task.MIGRATE_FROM, Duration.ZERO,
+                        Role.STARTED, Story.TIMEOUT, Map.of(Work.Run.SOURCE, "n1", Work.Run.TARGET, "n2"))));
+
+        assertThat(Witnesses.canFence(story.state(), N1)).isTrue();
+        assertThat(WitnessOrder.inPair(List.of(story.state()), N2)).isEmpty();
+    }
+
+    @Test
+    void aNodeNeedsAJoinTheNewestVersionEverywhereAndGraces() {
+        story = withWitness(Story.ofUpgraded(2));
+        assertThat(Witnesses.obstacle(story.state(), Story.n("n3")).orElseThrow()).contains("never joined");
+        assertThat(Witnesses.obstacle(story.state(), N1).orElseThrow()).contains("turn-on-graces");
+
+        story.apply(Story.joined("n3", 1));
+
+        assertThat(Witnesses.obstacle(story.state(), N1).orElseThrow()).contains("upgrade [n3]");
+    }
+
+    @Test
+    void theReturnOfAPairsPeerWaitsForNoWatchdog() {
+        var peer = Story.PAIR.getLast();
+
+        assertThat(Witnesses.longestPatience(
+                story.state().withVoters(story.state().voters().without(peer, NOON).admitted(peer, NOON))))
+                .isZero();
+    }
+
+    @Test
+    void whereNothingIsManagedOnlyTheOwnersWithdraw() {
+        story.started("n1", 2, "db").crm("rsc_defaults is-managed=false");
+
+        assertThat(withdrawing()).containsExactly(N1);
     }
 }
