@@ -6,6 +6,7 @@ import java.util.function.BiConsumer;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.MachineNode;
 
 /**
  * Follows the cluster's status through any daemon that answers, and reports each change. It runs on its own
@@ -52,23 +53,36 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    /** Follows that node's daemon until it stops answering. */
+    /**
+     * Follows that node's daemon until it stops answering. A virtual machine's socket is out of reach, so
+     * that one is polled.
+     */
     private void follow(LabNode node) {
         try (var api = new ApiClient(cluster.socket(node))) {
+            if (node instanceof MachineNode) {
+                for (var status = cluster.status(node); status.isPresent()
+                        && !isClosed; status = cluster.status(node)) {
+                    take(View.of(status.get()));
+                }
+                return;
+            }
             var query = "/v1/status";
             while (!isClosed && cluster.isUp(node)
                     && api.get(query, PATIENCE.plusSeconds(1)) instanceof CallResult.Done(var status)) {
                 query = "/v1/status?since=" + status.whole("revision", 0) + "&limit=" + PATIENCE.toSeconds()
                         + "s";
-                var next = View.of(status);
-                // A daemon that has just started may report an outdated status.
-                if (next.isQuorate() || !view.isQuorate()) {
-                    reportChanges(view, next);
-                    view = next;
-                }
+                take(View.of(status));
             }
         } catch (IllegalStateException _) {
             // The node died between two requests.
+        }
+    }
+
+    /** A daemon that has just started may report an outdated status. */
+    private void take(View next) {
+        if (next.isQuorate() || !view.isQuorate()) {
+            reportChanges(view, next);
+            view = next;
         }
     }
 

@@ -33,6 +33,7 @@ public final class Demo {
             power while a client writes; no acknowledged row is lost.
 
             With witness: the same on two machines only, with a shared disk as their witness.
+            That one ends without a prompt.
             With pair: an address on two machines only (config-examples/pair-gateway),
             through a power loss and a pulled cable.
 
@@ -111,7 +112,8 @@ public final class Demo {
                 case WEB, PAIR -> play(lab, home, isLive);
                 case MYSQL, WITNESS -> DatabaseStory.tell(lab, home, Display.open(isLive));
             };
-            if (isLive && wantsPrompt) {
+            // The prompt needs a node that is no virtual machine.
+            if (isLive && wantsPrompt && subject != DemoOptions.Subject.WITNESS) {
                 explainPrompt(subject, cluster);
                 DemoPrompt.open(cluster);
             }
@@ -126,12 +128,10 @@ public final class Demo {
                     "The cluster is still running. You are on "
                             + DemoPrompt.node(cluster).name()
                             + ". Things to try:");
-            boolean isDatabase = subject == DemoOptions.Subject.MYSQL
-                    || subject == DemoOptions.Subject.WITNESS;
-            var resource = isDatabase ? "disk" : "web";
+            var resource = subject == DemoOptions.Subject.MYSQL ? "disk" : "web";
             display.say("  status --watch      resource why " + resource + "      node standby n2      help");
             display.say("  survive             history incident");
-            if (!isDatabase) {
+            if (subject != DemoOptions.Subject.MYSQL) {
                 display.say("Its page; the browser warns once, because the cluster made the certificate:");
                 display.say(DemoPage.address(cluster));
             }
