@@ -22,6 +22,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.executor.linux.Posix;
+import org.quorate.state.Command;
 
 /** Two nodes in namespaces, with data that only fencing frees: first with a disk, then with an object. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -74,6 +76,17 @@ class WitnessIT {
                                 .equals(Optional.of(List.of(true, true)))));
     }
 
+    private void restartWithItsWindow(LabNode node) throws IOException {
+        long askedMs = Posix.bootTime().toMillis();
+        node.exec("curl", "--silent", "--unix-socket", "/run/quorate/quorate.sock", "--json", "{}",
+                "http://localhost/v1/cluster/restart");
+        test.await("the daemon has ended", LIMIT, () -> !test.cluster().isUp(node));
+        var deadline = Files.readString(node.seenFromHere(Path.of("/run/quorate/reset"))).split(" ", 2)[0];
+        assertThat(Long.parseLong(deadline))
+                .isGreaterThan(askedMs + Command.NodeRestarting.WINDOW.toMillis());
+        test.mend();
+    }
+
     private Instant awaitData(LabNode node) throws IOException {
         var link = node.seenFromHere(Path.of("/run/data"));
         test.await(node.name() + " has the data", LIMIT, () -> Files.isSymbolicLink(link));
@@ -101,7 +114,7 @@ class WitnessIT {
 
     @Order(2)
     @Test
-    void aDeadWitnessAndAKilledDaemonCostOnlyAWarning() throws IOException {
+    void aDeadWitnessCostsOnlyAWarningAlsoWhenDaemonsRestart() throws IOException {
         var owner = test.active("data");
         var started = awaitData(owner);
         test.crm(first, "--force", "configure", "rsc_defaults", "grace=30s");
@@ -119,6 +132,7 @@ class WitnessIT {
 
         test.cluster().daemon(owner).signal("KILL");
         test.mend();
+        restartWithItsWindow(test.another(owner));
         plugDisk();
         test.crm(first, "configure", "rsc_defaults", "grace=2s");
         awaitSubmitted();
