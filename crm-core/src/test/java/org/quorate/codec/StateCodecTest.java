@@ -47,9 +47,9 @@ class StateCodecTest {
 
     @Test
     void refusesAFormatItDoesNotKnow() {
-        assertThatThrownBy(() -> StateCodec.decode("{\"format\":5}".getBytes(UTF_8)))
+        assertThatThrownBy(() -> StateCodec.decode("{\"format\":6}".getBytes(UTF_8)))
                 .isInstanceOf(CodecException.class)
-                .hasMessage("format: this version reads format 1 to 4, not 5");
+                .hasMessage("format: this version reads format 1 to 5, not 6");
     }
 
     @Test
