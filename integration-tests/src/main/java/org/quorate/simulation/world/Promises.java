@@ -38,6 +38,8 @@ public final class Promises {
         long lease;
         /** Whether the lease of the current incarnation covers it. */
         boolean isRenewed;
+        /** Whether the current incarnation has probed it. An early end of that lease then ends its own too. */
+        boolean isProbed;
 
         Kept(ResourceId resource) {
             this.resource = resource;
@@ -87,6 +89,7 @@ public final class Promises {
                 endLeaseBy(machine.world().agenda().now());
             }
             incarnation = now;
+            kept.values().forEach(known -> known.isProbed = false);
             review(this::renew);
         }
         events.forEach(this::after);
@@ -116,6 +119,7 @@ public final class Promises {
     public void probed(ResourceId resource) {
         var known = kept.get(resource);
         if (known != null && lease != null) {
+            known.isProbed = true;
             // What is held over keeps its isolation budget, which is two thirds of its lease.
             known.leaseEnd = Math.min(known.leaseEnd,
                     leaseEnd - Math.max(0, known.lease - allowedLease) * 2 / 3);
@@ -131,6 +135,7 @@ public final class Promises {
                     ? window.toNanos()
                     : 0;
             known.isRenewed = false;
+            known.isProbed = false;
         }
     }
 
@@ -142,7 +147,7 @@ public final class Promises {
 
     private void endLeaseBy(long end) {
         leaseEnd = Math.min(leaseEnd, end);
-        kept.values().stream().filter(known -> known.isRenewed)
+        kept.values().stream().filter(known -> known.isRenewed || known.isProbed)
                 .forEach(known -> known.leaseEnd = Math.min(known.leaseEnd, end));
     }
 
