@@ -38,7 +38,7 @@ public final class Promises {
         long lease;
         /** Whether the lease of the current incarnation covers it. */
         boolean isRenewed;
-        /** Whether the current incarnation has probed it. An early end of that lease then ends its own too. */
+        /** Whether the current incarnation has probed it. An early end of that lease then counts too. */
         boolean isProbed;
 
         Kept(ResourceId resource) {
