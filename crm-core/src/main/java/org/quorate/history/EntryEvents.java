@@ -141,7 +141,8 @@ public final class EntryEvents {
             if (went.warrant() != Warrant.OUT && entry.after().nodes().containsKey(other.name())) {
                 events.add(event(Kind.NODE_LOST, "node " + other.name() + " is off: "
                         + (went.warrant() == Warrant.FENCED ? "fenced with " : "") + went.how())
-                        .on(other.name()));
+                        .on(other.name())
+                        .with(Fact.DEVICE, went.warrant() == Warrant.FENCED ? went.how() : ""));
             }
         }
         node(went.node(), "goes on as the only voter");

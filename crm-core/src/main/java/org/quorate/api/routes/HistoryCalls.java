@@ -138,8 +138,8 @@ final class HistoryCalls {
         var configuration = present.state().configuration();
         var last = new TreeMap<String, Json>();
         history.events(Instant.MIN, event -> {
-            if (event.kind() == Kind.RESULT && !event.fact(Fact.DEVICE).isEmpty()
-                    && event.fact(Fact.OPERATION).equals("fence")) {
+            if ((event.kind() == Kind.RESULT || event.kind() == Kind.NODE_LOST)
+                    && !event.fact(Fact.DEVICE).isEmpty()) {
                 FencePlan
                         .devices(configuration, new ResourceId(event.fact(Fact.DEVICE)),
                                 new NodeName(event.node()))
