@@ -192,7 +192,7 @@ public final class WitnessKeeper implements AutoCloseable {
         }
     }
 
-    /** The deadline is overwritten in place, so a full run folder resets no healthy node. */
+    /** Both files are overwritten in place, so a full run folder can only keep a duty from beginning. */
     private boolean keep(Optional<Duty> duty) {
         try {
             parts.watchdog().witnessBy(duty.map(Duty::resetBy));

@@ -71,7 +71,7 @@ final class ObjectWitness implements WitnessStore {
     }
 
     private void allow(Optional<Stored> stored, WitnessProbe probe) throws IOException {
-        if (stored.isPresent() && !isOwn(stored.get()) && !probe.isForced()) {
+        if (stored.isPresent() && ifOwn(stored.get()).isEmpty() && !probe.isForced()) {
             throw fault("is used by another cluster or program; add a folder to"
                     + " the url, or take it with --force");
         }
@@ -81,7 +81,7 @@ final class ObjectWitness implements WitnessStore {
     public void prepare(WitnessProbe probe) throws IOException {
         var stored = get();
         allow(stored, probe);
-        if (stored.filter(this::isOwn).isEmpty()) {
+        if (stored.flatMap(this::ifOwn).isEmpty()) {
             replaced = stored;
             hasPrepared = true;
             require(put(new WitnessDocument(signer.cluster(), UUID.randomUUID().toString(), List.of()),
@@ -105,7 +105,7 @@ final class ObjectWitness implements WitnessStore {
 
     @Override
     public void undo() throws IOException {
-        var made = hasPrepared ? get().filter(this::isOwn) : Optional.<Stored>empty();
+        var made = hasPrepared ? get().filter(stored -> ifOwn(stored).isPresent()) : Optional.<Stored>empty();
         if (made.isPresent() && replaced.isPresent()) {
             require(put(replaced.get().text(), made.map(Stored::version)));
         } else if (made.isPresent()) {
@@ -113,14 +113,12 @@ final class ObjectWitness implements WitnessStore {
         }
     }
 
-    private boolean isOwn(Stored stored) {
-        return WitnessDocument.of(stored.text()).filter(found -> found.cluster().equals(signer.cluster()))
-                .isPresent();
+    private Optional<WitnessDocument> ifOwn(Stored stored) {
+        return WitnessDocument.of(stored.text()).filter(found -> found.cluster().equals(signer.cluster()));
     }
 
     private WitnessDocument own(Stored stored) throws IOException {
-        return WitnessDocument.of(stored.text()).filter(found -> found.cluster().equals(signer.cluster()))
-                .orElseThrow(() -> fault("is not this cluster's witness"));
+        return ifOwn(stored).orElseThrow(() -> fault("is not this cluster's witness"));
     }
 
     private Stored existing() throws IOException {
