@@ -21,11 +21,11 @@ public final class RestIsIdle implements Invariant {
                 owner.isLost() || owner.terms().newest().stream()
                         .allMatch(terms -> terms.takeoverWait().equals(owner.takeoverWait())),
                 () -> "the terms of " + resource + " have not shrunk: " + owner)));
+        require(world.log().quietSince() <= world.agenda().now() - 2_000_000_000L,
+                () -> "an idle cluster writes: last at " + world.log().quietSince() / 1e9);
         var now = leader(world).clock().wall();
         var decision = Scheduler.schedule(state, now);
         require(!decision.isNeeded(state), () -> "the next transition is " + decision.transition());
-        require(world.log().quietSince() <= world.agenda().now() - 2_000_000_000L,
-                () -> "an idle cluster writes: last at " + world.log().quietSince() / 1e9);
     }
 
     /** The leader's wall clock decides what has expired. Other clocks may be an hour off. */

@@ -70,7 +70,7 @@ public record Promise(long grace, long runs, long lives, long stops) {
         long lives = quorumGrace
                 - (family.stream().anyMatch(machine.services()::hasEscaped) ? LEASE_AND_BUDGET : 0);
         return new Promise(grace, runs, isPaused ? Math.max(runs, lives) : runs,
-                isKillable ? runs : runs + STOP_BEFORE_RESET);
+                isKillable ? runs : runs + STOP_BEFORE_RESET - machine.guardian().beyondBudget());
     }
 
     /** Whether at most two data nodes vote under the rules of a pair, and one is not alone for good. */

@@ -23,8 +23,10 @@ final class SimulatedGuardian {
     private static final long WAIT = 50_000_000L;
     private static final long KILLING = 5_000_000L;
 
+    private static final long LEAD_IN_BUDGET = 100_000_000L;
+
     /** How much earlier than a deadline the machines' guardians want to begin. */
-    private static final long[] LEADS = {0, 0, 100_000_000L, 1_000_000_000L};
+    private static final long[] LEADS = {0, 0, LEAD_IN_BUDGET, 1_000_000_000L};
 
     private final Machine machine;
     private final World world;
@@ -110,9 +112,21 @@ final class SimulatedGuardian {
         return next == Hold.NEVER ? next : next - lead();
     }
 
+    private long needs() {
+        return LEADS[Math.floorMod(world.seed() + machine.name().value().hashCode(), LEADS.length)];
+    }
+
+    /**
+     * What it takes out of the time to stop. A real node gets that back as an allowance, once it can ask the
+     * log. A simulated one never asks.
+     */
+    long beyondBudget() {
+        return Math.max(0, needs() - LEAD_IN_BUDGET);
+    }
+
     /** It never begins before a node would give a resource up by itself. */
     private long lead() {
-        long lead = LEADS[Math.floorMod(world.seed() + machine.name().value().hashCode(), LEADS.length)];
+        long lead = needs();
         for (var hold : orders.holds().values()) {
             if (hold.guardianOffset() != Hold.NEVER) {
                 lead = Math.min(lead, hold.offsets().guardian() - hold.offsets().release());
