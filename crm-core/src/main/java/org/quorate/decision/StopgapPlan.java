@@ -15,7 +15,6 @@ import org.quorate.rules.Observers;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
@@ -77,9 +76,6 @@ public record StopgapPlan(Optional<Transition> transition, Instant nextLook) {
                 .forEach(id -> constraints.add(new Constraint.Location(
                         new ResourceId(id + "-no-observer-answers"),
                         id, new Constraint.Preference.OfNode(question.self(), Score.MINUS_INFINITY))));
-        var cib = copy.cib();
-        return copy
-                .withCib(new VersionedConfiguration(cib.version(), configuration.withConstraints(constraints),
-                        cib.history(), cib.removed(), cib.access()));
+        return copy.withCib(copy.cib().supposing(configuration.withConstraints(constraints)));
     }
 }

@@ -14,6 +14,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Progress;
 import org.quorate.state.Voters;
 import org.quorate.state.apply.Apply;
+import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Transition;
 
 /** Makes the state on which a {@link Stopgap} works, and applies commands to it. Nothing of it is written. */
@@ -34,7 +35,8 @@ final class PrivateCopy {
         var real = step.cluster();
         var at = step.now.wall();
         long first = APART + step.ticket() * EACH;
-        var copy = real.withProgress(new Progress(new Transition(first, 0, at, List.of()), new TreeMap<>()));
+        var copy = Stopgaps.apart(real)
+                .withProgress(new Progress(new Transition(first, 0, at, List.of()), new TreeMap<>()));
         for (var node : real.nodes().entrySet()) {
             if (!node.getKey().equals(step.self())) {
                 copy = after(copy, new Command.NodeLost(node.getKey(), node.getValue().incarnation(), "", at))

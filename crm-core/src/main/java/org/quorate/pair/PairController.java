@@ -13,6 +13,7 @@ import org.quorate.decision.fencing.PowerQuestions;
 import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.NodeName;
+import org.quorate.model.options.UnfencedPair;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 import org.quorate.pair.PairState.Stage;
@@ -36,6 +37,9 @@ public final class PairController {
 
     /** How long a daemon that has just started waits for its peer, which may be starting too. */
     private static final Duration COLD_START = Duration.ofSeconds(2);
+
+    /** The same in an unfenced pair, where a network that is late at boot would give data two owners. */
+    private static final Duration UNFENCED_START = Duration.ofSeconds(20);
     /** How long a node waits before it serves by itself if the other data node, or its own link, was away. */
     private static final Duration UNHURRIED = Duration.ofSeconds(3);
     /** How long a log may have no leader while the peer is out and is heard: it may be added by half. */
@@ -313,7 +317,8 @@ public final class PairController {
                 .findFirst()
                 .orElse(Presence.LOST);
         if (!timers.hasHadLease()) {
-            return detection.plus(COLD_START);
+            return detection
+                    .plus(UnfencedPair.isConfirmed(state.configuration()) ? UNFENCED_START : COLD_START);
         }
         return switch (presence) {
             case MEMBER, LEAVING -> detection;

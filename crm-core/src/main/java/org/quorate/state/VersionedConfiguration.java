@@ -24,4 +24,9 @@ public record VersionedConfiguration(long version, Configuration current, List<C
         history = List.copyOf(history.subList(Math.max(0, history.size() - HISTORY), history.size()));
         removed = List.copyOf(removed);
     }
+
+    /** This version with other content, for a state that is never written. */
+    public VersionedConfiguration supposing(Configuration other) {
+        return new VersionedConfiguration(version, other, history, removed, access);
+    }
 }

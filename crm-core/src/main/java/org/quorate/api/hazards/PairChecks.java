@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +21,11 @@ import org.quorate.model.Problem;
 import org.quorate.model.Resource;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
 import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.options.UnfencedPair;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -45,6 +50,26 @@ public record PairChecks(ClusterState state, Voters voters) {
         return new PairChecks(state, state.voters().or(control.votersAtSetUp(), Instant.EPOCH));
     }
 
+    /**
+     * Whoever asks this release for an unfenced pair has confirmed it, so the edits get that confirmation. A
+     * file that replaces the configuration does not take it away.
+     */
+    public List<ConfigurationEdit> confirming(Configuration before, List<ConfigurationEdit> edits) {
+        boolean confirms = Pairs.areTwoDataNodes(voters) && mayServeApart()
+                && (!UnfencedPair.isAskedFor(before) || UnfencedPair.isConfirmed(before))
+                && edits.stream().noneMatch(PairChecks::withdraws)
+                && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
+                && UnfencedPair.isUndecided(after);
+        var confirmation = new ConfigurationEdit.SetValues(ConfigurationEdit.Section.PROPERTIES,
+                NvSet.of(Map.of(UnfencedPair.OPTION, "true")));
+        return confirms ? Stream.concat(edits.stream(), Stream.of(confirmation)).toList() : edits;
+    }
+
+    private static boolean withdraws(ConfigurationEdit edit) {
+        return edit instanceof ConfigurationEdit.UnsetValues(_, var names)
+                && names.contains(UnfencedPair.OPTION);
+    }
+
     /** What goes on when one node of two dies, if the change has altered that. */
     public List<String> notes(Configuration before, Configuration after) {
         return abilities(after).filter(line -> !abilities(before).equals(Optional.of(line))).stream()
@@ -55,11 +80,17 @@ public record PairChecks(ClusterState state, Voters voters) {
         if (!Pairs.areTwoDataNodes(voters)) {
             return Optional.empty();
         }
-        var shared = named(configuration, id -> Stopgaps.isAtLeastOne(configuration, id));
+        var shared = named(configuration,
+                id -> Stopgaps.isAtLeastOne(configuration, id) && !isExclusive(configuration, id));
+        var unfenced = named(configuration,
+                id -> isExclusive(configuration, id) && !waits(configuration, id));
         var exclusive = exclusive(configuration);
         var parts = new ArrayList<String>();
         if (!shared.isEmpty()) {
             parts.add("serves " + shared + " at once, also if only the link is cut");
+        }
+        if (!unfenced.isEmpty()) {
+            parts.add("takes over " + unfenced + " without proof, so a cut link makes two owners");
         }
         if (!exclusive.isEmpty()) {
             parts.add(obstacle(configuration).isEmpty()
@@ -80,7 +111,10 @@ public record PairChecks(ClusterState state, Voters voters) {
                     + (hasWatchdog() ? ", and a watchdog is no guard in a pair without a witness" : "")
                     + "; add a witness (crm help cluster witness) or an arbiter (crm help "
                     + "cluster add), configure a fence device that turns a node off, or set "
-                    + "exclusivity=at-least-one on what keeps no data")));
+                    + "exclusivity=at-least-one on what keeps no data"
+                    + (UnfencedPair.isUndecided(configuration)
+                            ? "; or, " + PairNotes.toConfirmUnfenced(state)
+                            : ""))));
         }
         Observers.of(configuration).stream().filter(this::watchesVoter)
                 .forEach(observer -> warnings.add(new Problem("primitive " + observer.id(),
@@ -110,7 +144,7 @@ public record PairChecks(ClusterState state, Voters voters) {
                 ? List.of()
                 : after.primitives().stream().map(Resource::id)
                         .filter(id -> Stopgaps.isAtLeastOne(before, id)
-                                && MetaAttributes.exclusivity(after, id) == Exclusivity.AT_MOST_ONE)
+                                && Stopgaps.needsMajority(after, id))
                         .toList();
     }
 
@@ -155,9 +189,20 @@ public record PairChecks(ClusterState state, Voters voters) {
                         .anyMatch(host -> host.equals(own) || host.startsWith(own + ":")));
     }
 
-    private static String exclusive(Configuration configuration) {
-        return named(configuration,
-                id -> MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_MOST_ONE);
+    private String exclusive(Configuration configuration) {
+        return named(configuration, id -> isExclusive(configuration, id) && waits(configuration, id));
+    }
+
+    private static boolean isExclusive(Configuration configuration, ResourceId id) {
+        return MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_MOST_ONE;
+    }
+
+    private boolean waits(Configuration configuration, ResourceId id) {
+        return !mayServeApart() || Stopgaps.needsMajority(configuration, id);
+    }
+
+    private boolean mayServeApart() {
+        return state.hasGraces() || Graces.isNew(state);
     }
 
     private static String named(Configuration configuration, Predicate<ResourceId> which) {

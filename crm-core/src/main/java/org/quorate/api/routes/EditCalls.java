@@ -68,7 +68,7 @@ final class EditCalls {
     Reply edit(Call call) throws InterruptedException {
         var body = call.body("v", "key", "baseVersion", "message", "client", "edits", "force");
         var key = Call.key(body);
-        var edits = ConfigurationJson.edits(body.field("edits"));
+        var asked = ConfigurationJson.edits(body.field("edits"));
         var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
         long base = body.whole("baseVersion", ANY_VERSION);
         for (int attempt = 1;; attempt++) {
@@ -77,6 +77,7 @@ final class EditCalls {
                         control.state().cib().version()));
             }
             var cib = control.state().cib();
+            var edits = PairChecks.of(control).confirming(cib.current(), asked);
             // The command carries the validated version, so that exactly what was validated is committed.
             var command = new Command.EditConfiguration(key, clock.instant(), origin,
                     Printable
@@ -169,13 +170,13 @@ final class EditCalls {
     /** Commits edits that only change how parameters are written. {@code same} lists them. */
     Effect rewrite(VersionedConfiguration cib, Change change,
             Function<Configuration, List<SameParameters>> same) throws InterruptedException {
-        check(cib, change.edits());
-        var after = ConfigurationEdits.apply(cib.current(),
-                change.edits()) instanceof EditResult.Edited(var it)
-                        ? it
-                        : cib.current();
+        var edits = PairChecks.of(control).confirming(cib.current(), change.edits());
+        check(cib, edits);
+        var after = ConfigurationEdits.apply(cib.current(), edits) instanceof EditResult.Edited(var it)
+                ? it
+                : cib.current();
         var command = new Command.EditConfiguration(change.key(), clock.instant(), change.origin(),
-                change.message(), cib.version(), change.edits(), same.apply(after));
+                change.message(), cib.version(), edits, same.apply(after));
         if (said(change.caller(), cib, command) instanceof Outcome.Refused(var problems)) {
             if (hasMovedOn(cib.version())) {
                 return Effect.NOT_TAKEN;
@@ -237,7 +238,8 @@ final class EditCalls {
                     ConfigurationJson.configuration(body.field("configuration")),
                     risks(body));
         } else if (body.has("edits")) {
-            judged = judge(current, ConfigurationJson.edits(body.field("edits")),
+            judged = judge(current,
+                    PairChecks.of(control).confirming(current, ConfigurationJson.edits(body.field("edits"))),
                     after -> verified(body, current, after, risks(body)));
         } else {
             judged = verified(body, Configuration.EMPTY, current, Risks.TAKEN);

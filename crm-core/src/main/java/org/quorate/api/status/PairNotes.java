@@ -9,6 +9,7 @@ import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.NoQuorumView;
 import org.quorate.membership.NodeName;
 import org.quorate.model.options.OptionCatalog;
+import org.quorate.model.options.UnfencedPair;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -42,7 +43,9 @@ public final class PairNotes {
                 .forEach(voter -> notes.add(wayBack(voter.name(), voter.number())));
         if (snapshot.alone().isEmpty()) {
             notes.addAll(silentObservers(state));
-            if (isUnpaired(snapshot)) {
+            if (UnfencedPair.isUndecided(state.configuration()) && areTwo(snapshot)) {
+                notes.add("neither node takes over from a silent one; " + toConfirmUnfenced(state));
+            } else if (isUnpaired(snapshot)) {
                 notes.add(
                         "with two voters, neither goes on without the other; to let one fence the other and "
                                 + "go on alone: " + (state.hasGraces()
@@ -60,11 +63,21 @@ public final class PairNotes {
                 + "--number " + number;
     }
 
+    public static String toConfirmUnfenced(ClusterState state) {
+        return "to take over without proof, as Pacemaker does: "
+                + (state.hasGraces() ? "" : "crm cluster turn-on-graces, and ") + "crm configure property "
+                + UnfencedPair.OPTION + "=true";
+    }
+
+    private static boolean areTwo(ClusterSnapshot snapshot) {
+        var voters = snapshot.view().quorum().voters();
+        return voters.size() == 2 && Stopgaps.dataNodes(snapshot.state()).equals(voters);
+    }
+
     /** A cluster whose rules are about to be turned on needs no advice. */
     private static boolean isUnpaired(ClusterSnapshot snapshot) {
         var state = snapshot.state();
-        var voters = snapshot.view().quorum().voters();
-        return voters.size() == 2 && Stopgaps.dataNodes(state).equals(voters)
+        return areTwo(snapshot) && !Stopgaps.isUnfenced(state)
                 && !state.voters().hasPairRules()
                 && OptionCatalog.property(state.configuration(), Pairs.OPTION).isEmpty()
                 && !Graces.isNew(state);

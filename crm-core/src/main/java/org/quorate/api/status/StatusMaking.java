@@ -19,6 +19,7 @@ import org.quorate.model.options.QuorumLoss;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 import org.quorate.status.Assessment;
@@ -165,11 +166,14 @@ public final class StatusMaking {
         var unsafe = new ArrayList<>(control.unsafe());
         var configuration = snapshot.state().configuration();
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
-            unsafe.add("fencing-enabled=false: a node that does not answer is considered dead without proof");
+            unsafe.add("fencing-enabled=false: no takeover has proof that a silent node has stopped");
         } else {
             unsafe.addAll(UnprovenDevices.unguarded(snapshot.state(), snapshot.at()));
         }
-        if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
+        if (Stopgaps.isUnfenced(snapshot.state())) {
+            unsafe.add(
+                    "no-quorum-policy=ignore: if the link between the nodes is cut, both run the services");
+        } else if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
         }
         if (Acls.areWanted(configuration) && !Acls.areEnforced(snapshot.state())) {

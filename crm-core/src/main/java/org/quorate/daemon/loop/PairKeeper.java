@@ -34,6 +34,7 @@ import org.quorate.pair.PairState;
 import org.quorate.pair.Sight;
 import org.quorate.state.Command;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,7 +113,7 @@ public final class PairKeeper implements AutoCloseable {
             }
         });
         var waiting = state.waiting();
-        if (!waiting.isEmpty() && !hasLease) {
+        if (!waiting.isEmpty() && !hasLease && !Stopgaps.isUnfenced(parts.replicated().current())) {
             notes.add("this node does not go on alone yet: " + waiting);
         }
         return notes;

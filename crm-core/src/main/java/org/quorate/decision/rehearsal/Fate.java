@@ -21,7 +21,7 @@ import org.quorate.state.work.Work;
  *
  * @param nodes where it serves afterwards; empty if it stays down
  * @param back when it serves again; empty if it is never interrupted, or stays down
- * @param why what keeps it down; else empty
+ * @param why what keeps it down, or gives it two owners although it has data; else empty
  */
 public record Fate(ResourceId service, List<NodeName> nodes, Optional<Back> back, String why) {
 

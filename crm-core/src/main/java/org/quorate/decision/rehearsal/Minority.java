@@ -132,11 +132,12 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
     }
 
     private void serve(NodeName node) {
+        rehearsal.goApart();
         for (int round = 0; round < MOST_TRANSITIONS; round++) {
             var state = rehearsal.state();
             var plan = StopgapPlan.of(new StopgapPlan.Question(state, node, Stopgaps.served(state, node)),
                     rehearsal.now());
-            if (plan.transition().filter(rehearsal::play).isEmpty()) {
+            if (plan.transition().filter(rehearsal::play).isEmpty() && !rehearsal.endAGrace()) {
                 return;
             }
         }

@@ -22,6 +22,7 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.apply.Apply;
 import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Transition;
@@ -99,6 +100,11 @@ public final class Rehearsal {
         var applied = Apply.apply(state, state.position().index() + 1, command);
         state = applied.state();
         return applied.outcome();
+    }
+
+    /** Goes on as a node does on its private copy. */
+    void goApart() {
+        state = Stopgaps.apart(state);
     }
 
     /** Records what a node does without the log. */
@@ -184,7 +190,7 @@ public final class Rehearsal {
         };
     }
 
-    private boolean endAGrace() {
+    boolean endAGrace() {
         for (var node : state.nodes().entrySet()) {
             var grace = Graces.next(state, node.getKey());
             if (grace.isPresent()) {

@@ -35,6 +35,7 @@ import org.quorate.state.Voter;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Work;
 
@@ -200,7 +201,19 @@ public final class Survival {
                         ? why(rehearsal, service)
                         : Pairs.isPair(state) && damage.lost().size() == 1
                                 ? whyNotAlone(damage.lost().first())
-                                : "no quorum");
+                                : "no quorum")
+                .stream()
+                .map(fate -> damage.isSplit() && isTakenWithoutProof(fate.service())
+                        ? new Fate(fate.service(), List.copyOf(Stopgaps.dataNodes(state)), Optional.empty(),
+                                "each node takes the other for dead")
+                        : fate)
+                .toList();
+    }
+
+    private boolean isTakenWithoutProof(ResourceId service) {
+        return Stopgaps.isUnfenced(state) && state.configuration().primitivesOf(service).stream()
+                .anyMatch(id -> Claims.isExclusive(state, id)
+                        && !Stopgaps.needsMajority(state.configuration(), id));
     }
 
     private Duration takeoverWait(Work work, Set<NodeName> lost) {

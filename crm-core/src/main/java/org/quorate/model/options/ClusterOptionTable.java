@@ -26,6 +26,8 @@ final class ClusterOptionTable {
                     "How long a node without quorum keeps resources that are paused or need fencing"),
             new Option("two-node", List.of(), new Truth(), "",
                     "Whether one of two voters may fence the other and go on alone; on in a new cluster"),
+            new Option(UnfencedPair.OPTION, List.of(), new Truth(), "",
+                    "Whether two nodes with fencing off and no-quorum-policy=ignore take over without proof"),
             new Option("dc-version", List.of(), new Text(), "",
                     "Set by the cluster: the version of the DC"),
             new Option("cluster-infrastructure", List.of(), new Text(), "",

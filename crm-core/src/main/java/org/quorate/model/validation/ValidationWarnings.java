@@ -113,7 +113,7 @@ final class ValidationWarnings {
     private static void unsafe(Configuration configuration, List<Problem> warnings) {
         if (!OptionCatalog.isOn(configuration, "fencing-enabled")) {
             warnings.add(new Problem("property fencing-enabled",
-                    "is off: a lost node's resources are recovered without proof that they have stopped"));
+                    "is off: no takeover has proof that a lost node's resources have stopped"));
         }
         if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             warnings.add(new Problem("property no-quorum-policy",

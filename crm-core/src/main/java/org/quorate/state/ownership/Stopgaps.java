@@ -1,5 +1,7 @@
 package org.quorate.state.ownership;
 
+import java.util.ArrayList;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
@@ -7,7 +9,9 @@ import org.quorate.model.Claim;
 import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
+import org.quorate.model.NvSet;
 import org.quorate.model.ResourceId;
+import org.quorate.model.options.UnfencedPair;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -23,6 +27,12 @@ public final class Stopgaps {
         return state.hasGraces() && dataNodes(state).size() == 2 && (!Observers.of(configuration).isEmpty()
                 || configuration.primitives().stream()
                         .anyMatch(one -> isAtLeastOne(configuration, one.id())));
+    }
+
+    /** Whether each of two data nodes takes everything over from a silent peer. */
+    public static boolean isUnfenced(ClusterState state) {
+        return UnfencedPair.isConfirmed(state.configuration()) && state.hasGraces()
+                && dataNodes(state).size() == 2;
     }
 
     /** The nodes that run resources and vote, or are about to. */
@@ -43,8 +53,26 @@ public final class Stopgaps {
     }
 
     private static boolean isShared(Configuration configuration, ResourceId id) {
-        return MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_LEAST_ONE
+        return !needsMajority(configuration, id)
                 && configuration.primitive(id).filter(primitive -> !primitive.isFenceDevice()).isPresent();
+    }
+
+    /** Whether it is at-most-one also while the nodes are apart. In an unfenced pair it must say so. */
+    public static boolean needsMajority(Configuration configuration, ResourceId id) {
+        return MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_MOST_ONE
+                && (!UnfencedPair.isConfirmed(configuration)
+                        || MetaAttributes.unconditional(configuration, id, "exclusivity").isPresent());
+    }
+
+    /** The state for a private copy. What needs no majority is at-least-one there, and asks no voter. */
+    public static ClusterState apart(ClusterState state) {
+        var configuration = state.configuration();
+        if (!UnfencedPair.isConfirmed(configuration)) {
+            return state;
+        }
+        var defaults = new ArrayList<>(configuration.rscDefaults());
+        defaults.add(NvSet.of(Map.of("exclusivity", "at-least-one")));
+        return state.withCib(state.cib().supposing(configuration.withRscDefaults(defaults)));
     }
 
     /**
@@ -57,7 +85,7 @@ public final class Stopgaps {
         var served = new TreeSet<ResourceId>();
         for (var primitive : configuration.instances()) {
             if (isShared(configuration, primitive.id()) && families.of(primitive.id()).stream()
-                    .allMatch(member -> !Claims.isExclusive(state, member)
+                    .allMatch(member -> !needsMajority(configuration, member)
                             || Serving.isOn(state, member, self))) {
                 served.add(primitive.id());
             }

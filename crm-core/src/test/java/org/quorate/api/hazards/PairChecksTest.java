@@ -11,10 +11,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
+import org.quorate.model.NvSet;
+import org.quorate.model.ResourceId;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.options.UnfencedPair;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Stopgaps;
 
 class PairChecksTest {
 
@@ -71,5 +77,57 @@ class PairChecksTest {
 
         assertThat(checks().absentees(shared, exclusive)).singleElement().asString()
                 .contains("while n2 is away");
+    }
+
+    private static ConfigurationEdit properties(Map<String, String> values) {
+        return new ConfigurationEdit.SetValues(ConfigurationEdit.Section.PROPERTIES, NvSet.of(values));
+    }
+
+    private Configuration commit(ConfigurationEdit edit) {
+        var edits = checks().confirming(story.state().configuration(), List.of(edit));
+        story.apply(story.edit(edits.toArray(ConfigurationEdit[]::new)));
+        return story.state().configuration();
+    }
+
+    @Test
+    void theCommitThatAsksForAnUnfencedPairConfirmsIt() {
+        var half = commit(properties(Map.of("stonith-enabled", "false")));
+        assertThat(checks().warnings(half)).singleElement().asString().contains("db will not fail over");
+
+        var whole = commit(properties(Map.of("no-quorum-policy", "ignore")));
+
+        assertThat(checks().warnings(whole)).isEmpty();
+        assertThat(checks().notes(half, whole)).singleElement().asString()
+                .contains("takes over db without proof")
+                .doesNotContain("at once", "cannot");
+        assertThat(checks().narrowed(whole, half)).containsExactly(new ResourceId("db"));
+    }
+
+    @Test
+    void aPairThatHadBothOptionsBeforeWaitsForTheOperator() {
+        var file = story.crm("property stonith-enabled=false no-quorum-policy=ignore").state()
+                .configuration();
+
+        assertThat(checks().warnings(commit(new ConfigurationEdit.Replace(file)))).singleElement().asString()
+                .contains("db will not fail over", "crm configure property unfenced-pair=true");
+
+        commit(properties(Map.of(UnfencedPair.OPTION, "true")));
+        assertThat(checks().warnings(commit(new ConfigurationEdit.Replace(file)))).isEmpty();
+        assertThat(checks()
+                .warnings(commit(new ConfigurationEdit.UnsetValues(ConfigurationEdit.Section.PROPERTIES,
+                        List.of(UnfencedPair.OPTION)))))
+                .hasSize(1);
+    }
+
+    @Test
+    void anUnfencedPairLeavesOutWhatIsSaidToBeAtMostOneAndItsGroup() {
+        commit(properties(Map.of("stonith-enabled", "false", "no-quorum-policy", "ignore")));
+        story.crm("primitive disk ocf:quorate:Dummy meta exclusivity=at-most-one",
+                "primitive web ocf:quorate:Dummy",
+                "group site disk web");
+
+        assertThat(Stopgaps.served(story.state(), new NodeName("n2"))).containsExactly(new ResourceId("db"));
+        assertThat(Claims.isExclusive(Stopgaps.apart(story.state()), new ResourceId("disk"))).isTrue();
+        assertThat(Claims.isExclusive(Stopgaps.apart(story.state()), new ResourceId("db"))).isFalse();
     }
 }

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.codec.JsonAt;
 import org.quorate.display.Paint;
 import org.quorate.display.Paint.Tone;
@@ -22,8 +23,17 @@ record SurvivalTable(JsonAt reply) {
     }
 
     boolean survivesOne() {
-        return reply.flag("complete", false) && cases(1).stream()
-                .flatMap(each -> each.field("services").items().stream()).noneMatch(SurvivalTable::isDown);
+        return reply.flag("complete", false) && afterOne().noneMatch(fate -> isDown(fate) || fate.has("why"));
+    }
+
+    private Stream<JsonAt> afterOne() {
+        return cases(1).stream().flatMap(each -> each.field("services").items().stream());
+    }
+
+    private String worstOfOne() {
+        return afterOne().anyMatch(SurvivalTable::isDown)
+                ? "One loss can leave a service down."
+                : "One loss can give a service two owners.";
     }
 
     private static boolean isDown(JsonAt fate) {
@@ -34,6 +44,9 @@ record SurvivalTable(JsonAt reply) {
     static Optional<String> words(JsonAt fate) {
         if (isDown(fate)) {
             return Optional.of("STAYS DOWN: " + fate.text("why", ""));
+        }
+        if (fate.has("why")) {
+            return Optional.of("GETS TWO OWNERS: " + fate.text("why"));
         }
         return fate.maybe("after")
                 .map(_ -> "serves on " + String.join(", ", fate.list("nodes", JsonAt::text))
@@ -60,7 +73,7 @@ record SurvivalTable(JsonAt reply) {
         lines.add(survivesOne()
                 ? paint.as(Tone.GOOD, "Every service survives any one loss.")
                 : paint.as(Tone.BAD, reply.flag("complete", false)
-                        ? "One loss can leave a service down."
+                        ? worstOfOne()
                         : "Not every single loss was tried."));
         return lines;
     }
@@ -83,7 +96,7 @@ record SurvivalTable(JsonAt reply) {
         outcome.forEach(
                 (words, services) -> Wrapping.wrap("      ", String.join(", ", services) + " " + words, width)
                         .forEach(line -> lines
-                                .add(paint.as(words.startsWith("STAYS") ? Tone.BAD : Tone.WARNING, line))));
+                                .add(paint.as(words.startsWith("serves") ? Tone.WARNING : Tone.BAD, line))));
         return lines;
     }
 }
