@@ -66,6 +66,9 @@ public final class CommandCodec {
                 fields("allowance-asked", at).put("node", node.value())
                         .put("incarnation", incarnation.value())
                         .put("length", Values.nanos(length)).done();
+            case Command.FreezeAnnounced(var node, var incarnation, var grace, var at) ->
+                fields("freeze-announced", at).put("node", node.value())
+                        .put("incarnation", incarnation.value()).put("grace", Values.nanos(grace)).done();
             case Command.WitnessReported(var node, var incarnation, var standing, var at) ->
                 fields("witness-reported", at).put("node", node.value())
                         .put("incarnation", incarnation.value()).putAll(WitnessJson.json(standing)).done();
@@ -193,6 +196,8 @@ public final class CommandCodec {
                     Values.nanos(in, "silence"), at);
             case "allowance-asked" -> new Command.AllowanceAsked(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "length"), at);
+            case "freeze-announced" -> new Command.FreezeAnnounced(Values.node(in, "node"),
+                    Values.incarnation(in, "incarnation"), Values.nanos(in, "grace"), at);
             case "witness-reported" -> new Command.WitnessReported(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), WitnessJson.standing(in), at);
             case "adopt-transition" ->

@@ -30,6 +30,7 @@ import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
 import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Witnesses;
 
 /**
@@ -114,7 +115,7 @@ public final class StateCodec {
         if (Witnesses.areInUse(state)) {
             return FORMAT_OF_WITNESSES;
         }
-        if (Allowances.areInUse(state)) {
+        if (Allowances.areInUse(state) || Freezes.areInUse(state)) {
             return FORMAT_OF_ALLOWANCES;
         }
         if (state.voters().isBeyondGraces()) {

@@ -33,6 +33,7 @@ import org.quorate.daemon.loop.Loop;
 import org.quorate.daemon.loop.PairKeeper;
 import org.quorate.daemon.loop.QuorumLossRecord;
 import org.quorate.daemon.loop.WitnessKeeper;
+import org.quorate.daemon.notices.NoticeKeeper;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.process.RunLock;
@@ -97,6 +98,7 @@ final class Daemon implements AutoCloseable {
     private final DcLoop dc;
     private final PairKeeper pair;
     private final WitnessKeeper witness;
+    private final NoticeKeeper notices;
     private final Control control;
     private final ApiServer api;
     private final Ports ports;
@@ -146,12 +148,13 @@ final class Daemon implements AutoCloseable {
         replicated = new ReplicatedState(() -> listener().changed(),
                 new EntryReaders(life, new Narrator(Instant.now()), inquiries, alerts, drills, history));
         membership = MembershipAssembly.open(voter, keys, replicated, event -> listener().onEvent(event));
-        watchdog = GuardedWatchdog.open(settings.folders().run(), settings.watchdog());
+        watchdog = GuardedWatchdog.open(settings.folders().run(), settings.machine().watchdog());
         guardian = guardians.start(ExecutorSetUp.of(settings),
                 settings.folders().program().resolve("lib/guardian/quorate-guardian"));
         watchdog.awaitNotice();
         var self = self();
         witness = witnessKeeper(self, stores);
+        notices = new NoticeKeeper(settings.node(), replicated, membership);
         voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
         executor.tell(attributes);
@@ -238,6 +241,7 @@ final class Daemon implements AutoCloseable {
         loop.start();
         dc.start();
         pair.start();
+        settings.machine().notices().ifPresent(notices::start);
         control.keys().start();
         control.touchKeeper().start();
         alerts.watch(control, Crash::end);
@@ -360,6 +364,7 @@ final class Daemon implements AutoCloseable {
         api.close();
         control.invitations().close();
         control.keys().close();
+        notices.close();
         witness.close();
         pair.close();
         voterKeeper.close();

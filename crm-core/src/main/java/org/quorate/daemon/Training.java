@@ -184,7 +184,7 @@ final class Training {
                             folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder(),
                             Path.of("")),
                     setup.security(node), Tracking.MARKS, new DaemonSettings.Access("", Ports.Wanted.NONE),
-                    Optional.empty()));
+                    new DaemonSettings.Machine(Optional.empty(), Optional.empty())));
         }
         return all;
     }

@@ -82,6 +82,7 @@ public final class EntryEvents {
                     ? "can take its resources down within the usual time again"
                     : "needs " + Durations.text(length)
                             + " more to take its resources down, and takeovers wait for that");
+            case Command.FreezeAnnounced(var node, _, var grace, _) -> frozen(node, grace);
             case Command.WitnessReported(var node, _, var standing, _) -> witnessed(node, standing);
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
@@ -302,6 +303,12 @@ public final class EntryEvents {
 
     private HistoryEvent event(Kind kind, String text) {
         return HistoryEvent.of(entry.index(), entry.command().at(), kind, text);
+    }
+
+    private void frozen(NodeName node, Duration grace) {
+        node(node, grace.isZero()
+                ? "has its usual graces again"
+                : "has a grace of " + Durations.text(grace) + " for a freeze that its cloud has announced");
     }
 
     private void witnessed(NodeName node, WitnessStanding standing) {

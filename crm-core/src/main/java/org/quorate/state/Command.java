@@ -131,6 +131,10 @@ public sealed interface Command {
     record AllowanceAsked(NodeName node, Incarnation incarnation, Duration length,
             Instant at) implements Command {}
 
+    /** A member's machine is about to be frozen, so it needs that grace. Zero ends it. */
+    record FreezeAnnounced(NodeName node, Incarnation incarnation, Duration grace,
+            Instant at) implements Command {}
+
     /**
      * A member submits to the witness, withdraws, or tells of a fault. It needs {@code FeatureLevel.WITNESS}.
      */

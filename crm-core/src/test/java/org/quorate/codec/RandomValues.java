@@ -111,6 +111,7 @@ final class RandomValues {
                     new Command.TurnOnGraces(instant()),
                     new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
                     new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
+                    new Command.FreezeAnnounced(node(), incarnation(), duration(), instant()),
                     new Command.WitnessReported(node(), incarnation(),
                             new WitnessStanding(number(),
                                     Optional.of(new WitnessTerms(text(), number(), some(this::text), 2,

@@ -258,7 +258,7 @@ class FailoverIT {
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
                             "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair",
-                            "postgresql-paf", "monitoring");
+                            "postgresql-paf", "monitoring", "cloud-fencing", "mysql-drbd-azure");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.LabNode;
@@ -56,6 +57,10 @@ class WitnessTrial extends DatabasePair {
             assertThat(store.addTo(test, ObjectServer.KEY).text()).contains("survives");
         }
         test.crm(node, "configure", "load", "update", example.writeTo(node).toString());
+        if (kind.equals("azurite")) {
+            test.crm(node, "configure", "load", "update",
+                    ClusterUnderTest.HOME + "/config-examples/mysql-drbd-azure/mysql-drbd-azure.crm");
+        }
         mend();
     }
 

@@ -8,13 +8,14 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lints the page's scripts and the launchers' Perl, and checks the page's types. */
+/** Lints the page's scripts, the Perl and the Python, and checks the page's types. */
 class ScriptLintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
             "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
+            "flake8 --max-line-length 110 integration-tests/src/test/resources/org/quorate/clouds",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})
     void findsNothing(String command) throws IOException, InterruptedException {

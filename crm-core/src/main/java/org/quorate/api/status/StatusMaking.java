@@ -16,6 +16,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.options.QuorumLoss;
+import org.quorate.notice.NoticeNotes;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
@@ -142,6 +143,7 @@ public final class StatusMaking {
         }
         notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
+        notes.addAll(NoticeNotes.of(snapshot.state()));
         logTrouble().ifPresent(notes::add);
         return notes;
     }
@@ -176,6 +178,7 @@ public final class StatusMaking {
         } else if (QuorumLoss.of(configuration) == QuorumLoss.IGNORE) {
             unsafe.add("no-quorum-policy=ignore: a partition without quorum keeps running resources");
         }
+        unsafe.addAll(NoticeNotes.faults(snapshot.state()));
         if (Acls.areWanted(configuration) && !Acls.areEnforced(snapshot.state())) {
             unsafe.add("enable-acl=true protects nothing yet: any user who may call the daemon may change "
                     + "everything, until: crm access enforce");

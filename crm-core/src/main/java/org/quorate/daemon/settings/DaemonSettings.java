@@ -1,5 +1,6 @@
 package org.quorate.daemon.settings;
 
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
@@ -19,11 +20,10 @@ import org.quorate.membership.setup.Security;
  * @param folders the locations of its files
  * @param tracking how processes of resources are identified: by control groups if available, or only by
  *     environment marks
- * @param watchdog the watchdog that resets this machine if its guardian stalls; empty for none
  */
 public record DaemonSettings(String cluster, NodeName node, SortedMap<NodeName, PeerSettings> peers,
         Folders folders,
-        Security security, Tracking tracking, Access access, Optional<WatchdogDevice> watchdog) {
+        Security security, Tracking tracking, Access access, Machine machine) {
 
     public DaemonSettings {
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
@@ -51,4 +51,12 @@ public record DaemonSettings(String cluster, NodeName node, SortedMap<NodeName, 
      * @param callers the group whose members may call the API besides root and the daemon's own user
      */
     public record Access(String callers, Ports.Wanted ports) {}
+
+    /**
+     * What the machine offers.
+     *
+     * @param watchdog the watchdog that resets it if its guardian stalls; empty for none
+     * @param notices the metadata service that announces its freezes and reboots; empty for none
+     */
+    public record Machine(Optional<WatchdogDevice> watchdog, Optional<URI> notices) {}
 }

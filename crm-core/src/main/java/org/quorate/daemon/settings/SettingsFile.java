@@ -1,6 +1,7 @@
 package org.quorate.daemon.settings;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class SettingsFile {
 
     private static final String PEER = "peer.";
     private static final List<String> KEYS = List.of("cluster", "node", "data", "run", "log", "security",
-            "tracking", "callers", "watchdog", "roles", "metrics", "api");
+            "tracking", "callers", "watchdog", "notices", "roles", "metrics", "api");
     private static final long LONGEST = 65_536;
 
     private final Path file;
@@ -175,7 +176,7 @@ public final class SettingsFile {
         }
         var security = security(folder);
         var tracking = tracking();
-        var watchdog = watchdog();
+        var machine = new DaemonSettings.Machine(watchdog(), notices());
         var ports = new Ports.Wanted(address("roles"), address("metrics"), address("api"));
         if (!problems.isEmpty()) {
             return new Result.Wrong(problems);
@@ -187,8 +188,7 @@ public final class SettingsFile {
         var settings = new DaemonSettings(values.getOrDefault("cluster", ""), new NodeName(name), peers,
                 folders,
                 security, tracking,
-                new DaemonSettings.Access(values.getOrDefault("callers", "haclient"), ports),
-                watchdog);
+                new DaemonSettings.Access(values.getOrDefault("callers", "haclient"), ports), machine);
         try {
             var _ = new MembershipSettings(settings.node(), peers, folders.data(), security,
                     org.quorate.membership.Timings.DEFAULT);
@@ -219,6 +219,15 @@ public final class SettingsFile {
                     + " of whole seconds such as '2s'");
         }
         return device;
+    }
+
+    private Optional<URI> notices() {
+        try {
+            return NoticeSetting.parse(values.getOrDefault("notices", "none"));
+        } catch (IllegalArgumentException e) {
+            problemAt("notices", String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
     }
 
     private Optional<HostPort> address(String key) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.agent.FenceDevice;
+import org.quorate.daemon.requests.CloudCalls;
 
 /**
  * Azure Blob Storage, by "Authorize with Shared Key" and "Authorize with Microsoft Entra ID" in its REST

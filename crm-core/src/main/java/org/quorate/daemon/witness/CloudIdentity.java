@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.daemon.requests.CloudCalls;
 
 /**
  * The credentials that a cloud gives this machine. They last for hours, so the old ones serve while its

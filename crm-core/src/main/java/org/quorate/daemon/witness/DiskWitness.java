@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.quorate.agent.WitnessProbe;
+import org.quorate.daemon.requests.Deadlines;
 import org.quorate.model.text.Durations;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessEffect.Upkeep;
@@ -108,7 +109,7 @@ final class DiskWitness implements WitnessStore {
 
     /** Returns what has failed. */
     private List<String> on(Collection<String> names, Task task) {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
+        long deadline = System.nanoTime() + Deadlines.LIMIT.toNanos();
         open.values().removeIf(Future::isDone);
         var hanging = Set.copyOf(open.keySet());
         var answers = new LinkedHashMap<String, Future<?>>();

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.quorate.daemon.requests.CloudCalls;
 
 /** What differs between the kinds of object store. */
 interface ObjectService {

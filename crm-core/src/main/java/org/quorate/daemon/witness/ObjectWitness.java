@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.quorate.agent.WitnessProbe;
+import org.quorate.daemon.requests.CloudCalls;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessEffect.Upkeep;
 import org.quorate.witness.WitnessReading;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.quorate.agent.FenceDevice;
+import org.quorate.daemon.requests.CloudCalls;
 
 /** Amazon S3 and the stores that imitate it, by AWS Signature Version 4. */
 record S3Objects(FenceDevice device, Optional<CloudIdentity> identity) implements ObjectService {

@@ -1,20 +1,17 @@
 package org.quorate.daemon.witness;
 
 import java.io.IOException;
-import java.time.Duration;
 import org.quorate.agent.WitnessProbe;
+import org.quorate.daemon.requests.Deadlines;
 import org.quorate.membership.NodeName;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessReading;
 
 /**
- * The disks or the object of a witness. Each call blocks for a few times {@link #LIMIT} at most. Not
+ * The disks or the object of a witness. Each call blocks for a few times {@link Deadlines#LIMIT} at most. Not
  * thread-safe.
  */
 public interface WitnessStore extends AutoCloseable {
-
-    /** The time for one request, with its retries. */
-    Duration LIMIT = Duration.ofSeconds(3);
 
     /** Who reads and writes. */
     record Signer(String cluster, NodeName node, String boot) {}

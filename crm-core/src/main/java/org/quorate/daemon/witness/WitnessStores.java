@@ -16,6 +16,7 @@ import org.quorate.agent.Vault;
 import org.quorate.agent.WitnessSettings;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.SavedFile;
+import org.quorate.daemon.requests.CloudCalls;
 import org.quorate.daemon.witness.WitnessStore.Signer;
 import org.quorate.model.Secrets;
 

@@ -47,7 +47,7 @@ public final class FenceOrders {
                         delay));
     }
 
-    static NodeFacts facts(ClusterState state, NodeName node) {
+    public static NodeFacts facts(ClusterState state, NodeName node) {
         var permanent = state.configuration().node(node).map(entry -> entry.attributes().values())
                 .orElse(new java.util.TreeMap<>());
         var status = state.nodes().get(node);

@@ -7,6 +7,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
 import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Presences;
@@ -60,6 +61,7 @@ public final class Apply {
             case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
             case Command.SilenceNoted noted -> Graces.noted(state, noted);
             case Command.AllowanceAsked asked -> Allowances.asked(state, asked);
+            case Command.FreezeAnnounced freeze -> Freezes.announced(state, freeze);
             case Command.WitnessReported report -> Witnesses.reported(state, report);
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);
             case Command.SetAttributes attributes -> Presences.attributes(state, attributes);

@@ -2,10 +2,8 @@ package org.quorate.state.ownership;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Applied;
-import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
@@ -18,20 +16,17 @@ public final class Allowances {
 
     public static final Duration LONGEST = Duration.ofSeconds(30);
     private static final Duration STEP = Duration.ofMillis(100);
-    /** Kept in whole milliseconds among the node's private attributes, so that it ends as they do. */
-    private static final String ATTRIBUTE = Attributes.privately("#allowance");
+    private static final NodeTime ALLOWANCE = new NodeTime("#allowance", LONGEST, FeatureLevel.ALLOWANCES);
 
     private Allowances() {}
 
     public static Duration of(ClusterState state, NodeName node) {
-        var status = state.nodes().get(node);
-        var text = status == null ? "" : status.attributes().getOrDefault(ATTRIBUTE, "");
-        return text.matches("\\d{1,5}") ? Duration.ofMillis(Long.parseLong(text)) : Duration.ZERO;
+        return ALLOWANCE.of(state, node);
     }
 
     /** Whether the state has one. An earlier release would compute other terms from it. */
     public static boolean areInUse(ClusterState state) {
-        return state.nodes().keySet().stream().anyMatch(node -> of(state, node).isPositive());
+        return ALLOWANCE.isInUse(state);
     }
 
     /**
@@ -47,22 +42,11 @@ public final class Allowances {
         var wanted = STEP.multipliedBy(Math.clamp(steps, 0, LONGEST.dividedBy(STEP)));
         boolean isUnsuitable = takes.compareTo(budget.plus(present)) > 0
                 || wanted.compareTo(present.dividedBy(2)) < 0;
-        return Optional.of(wanted).filter(_ -> isUnsuitable && !wanted.equals(present) && arePossible(state));
-    }
-
-    private static boolean arePossible(ClusterState state) {
-        return state.hasGraces() && FeatureLevel.of(state) >= FeatureLevel.ALLOWANCES;
+        return Optional.of(wanted)
+                .filter(_ -> isUnsuitable && !wanted.equals(present) && ALLOWANCE.isPossible(state));
     }
 
     public static Applied asked(ClusterState state, Command.AllowanceAsked asked) {
-        var node = state.nodes().get(asked.node());
-        if (!arePossible(state) || node == null || !node.isMember()
-                || !node.incarnation().equals(asked.incarnation())) {
-            return Applied.duplicate(state);
-        }
-        long millis = Math.clamp(asked.length().toMillis(), 0, LONGEST.toMillis());
-        var attributes = new TreeMap<>(node.attributes());
-        attributes.compute(ATTRIBUTE, (_, _) -> millis == 0 ? null : Long.toString(millis));
-        return Applied.noted(state.with(asked.node(), node.withAttributes(attributes)));
+        return ALLOWANCE.set(state, asked.node(), asked.incarnation(), asked.length());
     }
 }

@@ -53,8 +53,11 @@ public final class FeatureLevel {
     /** Nodes that submit to a witness. */
     public static final int WITNESS = 15;
 
+    /** Longer graces for an announced freeze. */
+    public static final int FREEZES = 16;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = WITNESS;
+    public static final int NEWEST = FREEZES;
 
     private FeatureLevel() {}
 
@@ -83,6 +86,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (Freezes.areInUse(state)) {
+            return FREEZES;
+        }
         if (Witnesses.areInUse(state)) {
             return WITNESS;
         }

@@ -33,7 +33,7 @@ public final class Graces {
     /** The silence that is noted for a machine which its fence device reports as off. It ends every grace. */
     public static final Duration SWITCHED_OFF = PossibleOwner.FOR_EVER;
 
-    private static final Duration LONGEST = Duration.ofMinutes(10);
+    static final Duration LONGEST = Duration.ofMinutes(10);
 
     private Graces() {}
 
@@ -68,7 +68,7 @@ public final class Graces {
                 .map(Graces::withinLimits).orElse(Duration.ZERO);
     }
 
-    static Duration withinLimits(Duration grace) {
+    public static Duration withinLimits(Duration grace) {
         return grace.compareTo(LONGEST) > 0 ? LONGEST : longer(grace, Duration.ZERO);
     }
 
@@ -95,7 +95,7 @@ public final class Graces {
         if (!state.hasGraces() || !isAway(state, node)) {
             return Optional.empty();
         }
-        var beforeFencing = beforeFencing(state);
+        var beforeFencing = beforeFencing(state, node);
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
                 .filter(owner -> owner.node().equals(node)).map(PossibleOwner::terms)
                 .flatMap(terms -> Stream.of(terms.grace(), beforeFencing)
@@ -103,16 +103,18 @@ public final class Graces {
                 .min(Duration::compareTo);
     }
 
-    private static Duration beforeFencing(ClusterState state) {
-        return NvSet.unconditional(state.configuration().rscDefaults(), "grace").flatMap(Durations::parse)
+    private static Duration beforeFencing(ClusterState state, NodeName node) {
+        var configured = NvSet.unconditional(state.configuration().rscDefaults(), "grace")
+                .flatMap(Durations::parse)
                 .map(Graces::withinLimits).orElse(DEFAULT);
+        return longer(configured, Freezes.grace(state, node));
     }
 
     /** The silence after which a node may be fenced: the longest of all its graces. */
     public static Duration longest(ClusterState state, NodeName node) {
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
                 .filter(owner -> owner.node().equals(node)).map(owner -> owner.terms().grace())
-                .reduce(beforeFencing(state), Durations::longer);
+                .reduce(beforeFencing(state, node), Durations::longer);
     }
 
     /** Whether a fence device has reported the node as off during its present absence. */

@@ -289,7 +289,7 @@ public final class Owners {
                 .toList()));
     }
 
-    static boolean has(ClusterState state, NodeName node) {
+    public static boolean has(ClusterState state, NodeName node) {
         return state.resources().values().stream()
                 .anyMatch(status -> status.owners().stream().anyMatch(owner -> owner.node().equals(node)));
     }

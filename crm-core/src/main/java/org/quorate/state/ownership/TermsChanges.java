@@ -48,7 +48,8 @@ public final class TermsChanges {
             case Command.EditConfiguration _,Command.TurnOnGraces _ -> true;
             case Command.NodeJoined _,Command.NodeLost _,Command.NodeLeaving _,Command.NodeLeft _ -> true;
             case Command.NodeRestarting _,Command.ChangeVoters _,Command.VoterAdmitted _ -> true;
-            case Command.FormPair _,Command.WentAlone _,Command.AllowanceAsked _ -> true;
+            case Command.FormPair _,Command.WentAlone _ -> true;
+            case Command.AllowanceAsked _,Command.FreezeAnnounced _ -> true;
             case Command.SetAttributes set -> set.values().containsKey(Maintenance.ATTRIBUTE);
             default -> false;
         };

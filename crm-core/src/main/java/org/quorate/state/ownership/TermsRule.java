@@ -96,12 +96,13 @@ public final class TermsRule {
         var allowance = need.guard().hasDeadline()
                 ? allowances.computeIfAbsent(node, _ -> Allowances.of(state, node))
                 : Duration.ZERO;
+        var grace = longer(need.graceOrDefault(), Freezes.grace(state, node));
         if (!isQuorumGivenUp || !need.guard().hasDeadline()) {
-            return priced(id, node, need.guard(), need.graceOrDefault(), stopTime.plus(allowance));
+            return priced(id, node, need.guard(), grace, stopTime.plus(allowance));
         }
         var stopping = need.stopping().compareTo(LONGEST_STOP) < 0 ? need.stopping() : LONGEST_STOP;
         return priced(id, node, need.guard() == Guard.PAUSE ? Guard.STOP : need.guard(),
-                longer(need.graceOrDefault(), Graces.withoutQuorum(state.configuration())),
+                longer(grace, Graces.withoutQuorum(state.configuration())),
                 longer(stopTime, stopping).plus(allowance));
     }
 

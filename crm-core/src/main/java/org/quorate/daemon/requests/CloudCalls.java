@@ -1,4 +1,4 @@
-package org.quorate.daemon.witness;
+package org.quorate.daemon.requests;
 
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -24,7 +24,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Makes HTTP requests with a deadline. Not thread-safe. */
-final class CloudCalls {
+public final class CloudCalls {
 
     /**
      * Where Debian, Red Hat and SUSE keep the trusted certificates. The daemon's runtime loads none by
@@ -42,34 +42,34 @@ final class CloudCalls {
     private final Optional<String> trusted;
     private Optional<HttpClient> client = Optional.empty();
 
-    /** @param headers by their names in lower case */
-    record Request(String method, URI uri, SortedMap<String, String> headers, String body) {
+    /** The names of its headers are in lower case. */
+    public record Request(String method, URI uri, SortedMap<String, String> headers, String body) {
 
-        static Request of(String method, URI uri) {
+        public static Request of(String method, URI uri) {
             return new Request(method, uri, new TreeMap<>(), "");
         }
 
-        Request with(String header, String value) {
+        public Request with(String header, String value) {
             var more = new TreeMap<>(headers);
             more.put(header, value);
             return new Request(method, uri, more, body);
         }
     }
 
-    CloudCalls(Optional<URI> proxy, Optional<String> trusted) {
+    public CloudCalls(Optional<URI> proxy, Optional<String> trusted) {
         this.proxy = proxy;
         this.trusted = trusted;
     }
 
     /** Repeats a request after a passing failure. Every write is conditional, so it lands once at most. */
-    HttpResponse<String> send(Request request) throws IOException {
+    public HttpResponse<String> send(Request request) throws IOException {
         if (client.isEmpty()) {
             client = Optional.of(open(request.uri()));
         }
         var builder = HttpRequest.newBuilder(request.uri()).method(request.method(),
                 HttpRequest.BodyPublishers.ofString(request.body()));
         request.headers().forEach(builder::header);
-        long deadline = System.nanoTime() + WitnessStore.LIMIT.toNanos();
+        long deadline = System.nanoTime() + Deadlines.LIMIT.toNanos();
         for (int attempt = 1;; attempt++) {
             var answer = client.get().sendAsync(builder.build(),
                     HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofString(), MOST_BYTES));
@@ -94,7 +94,7 @@ final class CloudCalls {
 
     private HttpClient open(URI uri) throws IOException {
         var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(WitnessStore.LIMIT)
+                .connectTimeout(Deadlines.LIMIT)
                 .proxy(proxy
                         .map(via -> ProxySelector.of(InetSocketAddress.createUnresolved(via.getHost(),
                                 via.getPort() < 0 ? HTTP_PORT : via.getPort())))
@@ -122,7 +122,7 @@ final class CloudCalls {
         }
     }
 
-    void close() {
+    public void close() {
         client.ifPresent(HttpClient::shutdownNow);
         client = Optional.empty();
     }

@@ -1,7 +1,8 @@
-package org.quorate.daemon.witness;
+package org.quorate.daemon.requests;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -10,16 +11,19 @@ import java.util.concurrent.TimeoutException;
 import org.quorate.model.text.Durations;
 
 /** Waits for the answer to a request. */
-final class Deadlines {
+public final class Deadlines {
+
+    /** The time for one request. */
+    public static final Duration LIMIT = Duration.ofSeconds(3);
 
     private Deadlines() {}
 
-    static IOException passed() {
-        return new IOException("does not answer within " + Durations.text(WitnessStore.LIMIT));
+    public static IOException passed() {
+        return new IOException("does not answer within " + Durations.text(LIMIT));
     }
 
-    /** @param deadline on {@link System#nanoTime} */
-    static <T> T await(Future<T> answer, long deadline) throws IOException {
+    /** The deadline is on {@link System#nanoTime}. */
+    public static <T> T await(Future<T> answer, long deadline) throws IOException {
         try {
             return answer.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {

@@ -1,0 +1,49 @@
+package org.quorate.state.ownership;
+
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
+import org.quorate.state.Applied;
+import org.quorate.state.Attributes;
+import org.quorate.state.ClusterState;
+
+/**
+ * A time that a member asks the log for, and that lengthens its terms. It is kept in whole milliseconds among
+ * the node's private attributes, so that it ends as they do.
+ *
+ * @param level the {@link FeatureLevel} that knows it. An earlier release would compute other terms
+ */
+record NodeTime(String name, Duration longest, int level) {
+
+    private static final Pattern MILLIS = Pattern.compile("\\d{1,6}");
+
+    Duration of(ClusterState state, NodeName node) {
+        var status = state.nodes().get(node);
+        var text = status == null ? null : status.attributes().get(Attributes.privately(name));
+        return text != null && MILLIS.matcher(text).matches()
+                ? Duration.ofMillis(Long.parseLong(text))
+                : Duration.ZERO;
+    }
+
+    boolean isInUse(ClusterState state) {
+        return state.nodes().keySet().stream().anyMatch(node -> of(state, node).isPositive());
+    }
+
+    boolean isPossible(ClusterState state) {
+        return state.hasGraces() && FeatureLevel.of(state) >= level;
+    }
+
+    Applied set(ClusterState state, NodeName node, Incarnation incarnation, Duration length) {
+        var status = state.nodes().get(node);
+        if (!isPossible(state) || status == null || !status.isMember()
+                || !status.incarnation().equals(incarnation)) {
+            return Applied.duplicate(state);
+        }
+        long millis = Math.clamp(length.toMillis(), 0, longest.toMillis());
+        var attributes = new TreeMap<>(status.attributes());
+        attributes.compute(Attributes.privately(name), (_, _) -> millis == 0 ? null : Long.toString(millis));
+        return Applied.noted(state.with(node, status.withAttributes(attributes)));
+    }
+}
