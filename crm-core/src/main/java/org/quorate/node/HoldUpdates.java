@@ -4,8 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.GuardOrders;
@@ -20,6 +23,7 @@ import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.node.isolation.HoldRule;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.node.isolation.LogVerdict;
+import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
 /** Gives {@link HoldMachine} its inputs: from the log, the lease, the clock and the executor. */
@@ -123,13 +127,35 @@ final class HoldUpdates {
             return;
         }
         var changes = changes(step, step.holds().all(), Event.LEASE_HELD);
+        if (changes.isEmpty()) {
+            return;
+        }
+        var disowned = disowned(step, changes.keySet());
         var uncallable = new TreeSet<>(changes.keySet());
         uncallable.removeIf(id -> Calls.outsideTransition(step.state, id, Task.START).isPresent());
-        if (uncallable.isEmpty()) {
-            HoldEffects.perform(step, changes);
-        } else {
+        if (!disowned.isEmpty()) {
+            IsolationPhase.release(step, disowned, "they were reported as stopped, so they may not resume");
+        } else if (!uncallable.isEmpty()) {
             IsolationPhase.release(step, uncallable, "their agents cannot be called to resume them");
+        } else {
+            HoldEffects.perform(step, changes);
         }
+    }
+
+    /** Those of which this node is no possible owner, or will be none once its probe's result is agreed. */
+    private static SortedSet<ResourceId> disowned(NodeStep step, Set<ResourceId> ids) {
+        var cluster = step.cluster();
+        var foundStopped = step.state.actions().succeeded().stream()
+                .flatMap(action -> cluster.progress().transition().action(action).stream())
+                .flatMap(action -> action.work() instanceof Run run && run.isProbe()
+                        ? Stream.of(run.resource())
+                        : Stream.empty())
+                .collect(Collectors.toSet());
+        var disowned = new TreeSet<>(ids);
+        disowned.removeIf(id -> !foundStopped.contains(id)
+                && cluster.resource(id).owners().stream()
+                        .anyMatch(owner -> owner.node().equals(step.self())));
+        return disowned;
     }
 
     /** Passes on what the executor or the guardian has done with a resource. */

@@ -45,6 +45,29 @@ class OvertakenOnNodeTest {
         assertThat(node.stage("db")).isEqualTo(Stage.RESUMING);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAProbeHasReportedAsStoppedIsNotResumed(boolean isAgreedAndErased) {
+        node.running("db");
+        story.refresh("db");
+        story.adopt(fresh(probe("n1", 1, "db")));
+        node.observeState();
+        node.ended(1, ExitCode.NOT_RUNNING);
+        var report = node.commands().getFirst();
+        node.pass(OneNode.LEASE);
+        node.tell(new NodeEvent.Paused(r("db"), true));
+        if (isAgreedAndErased) {
+            story.apply(report);
+            story.refresh("db");
+            node.observeState();
+        }
+
+        node.renew();
+
+        assertThat(node.all(NodeEffect.Resume.class)).isEmpty();
+        assertThat(node.isolated()).isEqualTo("db");
+    }
+
     @Test
     void aRestartDoesNotTakeALeaveBack() {
         node.running("db").tell(new NodeEvent.LeaveAsked());
