@@ -31,7 +31,7 @@ public final class HealsInTime implements Invariant {
 
     private long dcSeenAt;
     private long backsOffUntil;
-    private long nextLook = Scenario.BOOT;
+    private long nextLook = Scenario.BOOT - HANDING_OVER;
 
     @Override
     public void afterStep(World world) {
@@ -40,12 +40,16 @@ public final class HealsInTime implements Invariant {
             return;
         }
         nextLook = now + LOOK_EVERY;
+        if (world.machines().stream().anyMatch(HealsInTime::isDc)) {
+            dcSeenAt = now;
+        }
+        // The first verdict can fall into a handover, so it needs the looks before it.
+        if (now < Scenario.BOOT) {
+            return;
+        }
         if (!world.voterAdmin().isIdle() || world.log().newestVoters().stream()
                 .anyMatch(voter -> world.machine(voter).daemon() == null)) {
             world.disturbedUntil(now);
-        }
-        if (world.machines().stream().anyMatch(HealsInTime::isDc)) {
-            dcSeenAt = now;
         }
         if (now <= world.disturbedUntil() && now > dcSeenAt + HANDING_OVER && countsARemovedVoter(world)) {
             backsOffUntil = now + World.BACKING_OFF;
