@@ -2,7 +2,6 @@ package org.quorate.state.ownership;
 
 import java.time.Duration;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Applied;
@@ -17,14 +16,16 @@ import org.quorate.state.ClusterState;
  */
 record NodeTime(String name, Duration longest, int level) {
 
-    private static final Pattern MILLIS = Pattern.compile("\\d{1,6}");
-
     Duration of(ClusterState state, NodeName node) {
         var status = state.nodes().get(node);
         var text = status == null ? null : status.attributes().get(Attributes.privately(name));
-        return text != null && MILLIS.matcher(text).matches()
+        return text != null && text.matches("\\d{1," + digits() + "}")
                 ? Duration.ofMillis(Long.parseLong(text))
                 : Duration.ZERO;
+    }
+
+    private int digits() {
+        return Long.toString(longest.toMillis()).length();
     }
 
     boolean isInUse(ClusterState state) {
