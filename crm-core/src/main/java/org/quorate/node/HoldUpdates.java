@@ -76,15 +76,18 @@ final class HoldUpdates {
         };
     }
 
-    /** A resource in the middle of an action is stopped, because nobody knows what a thaw would wake. */
+    /**
+     * A resource is stopped while an action changes it, and after that has failed, because nobody knows what
+     * a thaw would wake. The log may learn of the failure much later, or never.
+     */
     private static Set<ResourceId> unpausable(NodeStep step) {
         if (step.state.self().pausing() == LocalState.Pausing.IMPOSSIBLE) {
             return step.state.holdings().here();
         }
-        var busy = new TreeSet<ResourceId>();
-        step.begun().values().stream().filter(run -> run.task() != Task.MONITOR)
-                .forEach(run -> busy.add(run.resource()));
-        return busy;
+        var actions = step.state.actions();
+        return Stream.of(actions.begun(), actions.failed()).flatMap(ids -> step.runs(ids).values().stream())
+                .filter(run -> run.task() != Task.MONITOR).map(Run::resource)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Pauses or releases the holds that are due, and releases those that were given to another node. */
@@ -145,12 +148,8 @@ final class HoldUpdates {
     /** Those of which this node is no possible owner, or will be none once its probe's result is agreed. */
     private static SortedSet<ResourceId> disowned(NodeStep step, Set<ResourceId> ids) {
         var cluster = step.cluster();
-        var foundStopped = step.state.actions().succeeded().stream()
-                .flatMap(action -> cluster.progress().transition().action(action).stream())
-                .flatMap(action -> action.work() instanceof Run run && run.isProbe()
-                        ? Stream.of(run.resource())
-                        : Stream.empty())
-                .collect(Collectors.toSet());
+        var foundStopped = step.runs(step.state.actions().succeeded()).values().stream().filter(Run::isProbe)
+                .map(Run::resource).collect(Collectors.toSet());
         var disowned = new TreeSet<>(ids);
         disowned.removeIf(id -> !foundStopped.contains(id)
                 && cluster.resource(id).owners().stream()

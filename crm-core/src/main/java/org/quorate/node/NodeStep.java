@@ -1,6 +1,7 @@
 package org.quorate.node;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -58,8 +59,13 @@ final class NodeStep {
 
     /** The operations of this incarnation that have begun and not ended. */
     SortedMap<ActionId, Work.Run> begun() {
+        return runs(state.actions().begun());
+    }
+
+    /** The operations among these actions of the present transition. */
+    SortedMap<ActionId, Work.Run> runs(Collection<ActionId> ids) {
         var runs = new TreeMap<ActionId, Work.Run>();
-        for (var id : state.actions().begun()) {
+        for (var id : ids) {
             cluster().progress().transition().action(id).ifPresent(action -> {
                 if (action.work() instanceof Work.Run run) {
                     runs.put(id, run);

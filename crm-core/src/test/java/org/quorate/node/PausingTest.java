@@ -5,6 +5,11 @@ import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.r;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.agent.ExitCode;
+import org.quorate.node.isolation.Hold;
+import org.quorate.state.Guard;
 import org.quorate.state.Story;
 
 /** What a node must not pause, because a resume starts an address without asking anybody. */
@@ -33,6 +38,18 @@ class PausingTest {
         story.ended(1, 1);
 
         isStoppedWhenTheLeaseEnds();
+    }
+
+    /** A next daemon would know nothing of the failure, and report a paused resource as running. */
+    @ParameterizedTest
+    @CsvSource({"ERROR, STOP", "OK, PAUSE"})
+    void whatHasFailedToStartIsStoppedAlsoBeforeTheLogKnows(ExitCode exit, Guard guard) {
+        story.configure(Story.primitive("web")).adopt(fresh(Story.start("n1", 1, "web")));
+        node.observeState();
+
+        node.ended(1, exit);
+
+        assertThat(node.orders().holds()).extractingByKey(r("web")).extracting(Hold::guard).isEqualTo(guard);
     }
 
     @Test
