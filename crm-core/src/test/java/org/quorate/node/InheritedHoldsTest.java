@@ -171,6 +171,22 @@ class InheritedHoldsTest {
     }
 
     @Test
+    void withoutAnyLeaseThatQuorumGraceCountsFromTheStartOfTheDaemon() {
+        var node = OneNode.withGraces();
+        node.story.configure(primitive("data", "isolation", "fence"));
+        var orders = node.running("data").orders();
+        node.local = LocalState.initial(new LocalState.Self(node.local.self().name(), "life-n1-2",
+                Story.UPGRADED, new Inheritance.Listed(orders, Set.of()), LocalState.Pausing.POSSIBLE));
+        node.observeState();
+
+        node.pass(Duration.ofSeconds(59));
+        assertThat(node.stage("data")).isEqualTo(Hold.Stage.RUNNING);
+
+        node.pass(Duration.ofSeconds(1));
+        assertThat(node.stage("data")).isEqualTo(Hold.Stage.RELEASING);
+    }
+
+    @Test
     void whatTheGuardianHasKilledIsLeftToTheProbe() {
         var node = probing(restarted(OneNode.START - 1));
 

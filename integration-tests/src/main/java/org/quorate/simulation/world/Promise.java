@@ -67,9 +67,9 @@ public record Promise(long grace, long runs, long lives, long stops) {
                 && family.stream().allMatch(member -> isPaused(configuration, member, machine)
                         && isSettled(state, member, machine));
         // A service that has escaped the guardian has no deadline either.
-        long lives = quorumGrace
-                - (family.stream().anyMatch(machine.services()::hasEscaped) ? LEASE_AND_BUDGET : 0);
-        return new Promise(grace, runs, isPaused ? Math.max(runs, lives) : runs,
+        long early = family.stream().anyMatch(machine.services()::hasEscaped) ? LEASE_AND_BUDGET : 0;
+        long lives = Math.max(0, Math.max(runs, quorumGrace) - early);
+        return new Promise(grace, Math.min(runs, lives), isPaused ? lives : Math.min(runs, lives),
                 isKillable ? runs : runs + STOP_BEFORE_RESET - machine.guardian().beyondBudget());
     }
 
