@@ -20,7 +20,13 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
         // The machine.
         POWER_LOSS, RESTORED, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
         /** The first of two links fails for all nodes. {@link Variation} draws it. */
-        FIRST_NETWORK_LOST;
+        FIRST_NETWORK_LOST,
+        // The witness, for one node or for both.
+        WITNESS_LOST, WITNESS_DEAD;
+
+        boolean hitsWitness() {
+            return this == WITNESS_LOST || this == WITNESS_DEAD;
+        }
 
         boolean hitsDaemon() {
             return this == DAEMON_STALLED || this == DAEMON_KILLED || this == BOTH_KILLED;
@@ -68,7 +74,7 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
     @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + switch (kind) {
-            case BLACKOUT, FIRST_NETWORK_LOST -> "";
+            case BLACKOUT, FIRST_NETWORK_LOST, WITNESS_DEAD -> "";
             case LOSS -> " of " + amount + " % at " + node;
             case FLAPPING -> " every " + amount + " ms at " + node;
             case CLOCK_STEP -> " of " + amount + " min at " + node;

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.cluster.SecondNetwork;
@@ -14,6 +15,7 @@ import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.faults.StormMachine.Trait;
+import org.quorate.witness.FileWatchdogs;
 
 /**
  * The nodes of one round, in namespaces. Their services only leave traces. Those lie outside the nodes, so no
@@ -32,12 +34,15 @@ final class CanaryCluster extends StormCluster {
     private final Path pages = Path.of("target/storm/pages-" + ProcessHandle.current().pid())
             .toAbsolutePath();
     private final ClusterUnderTest.Preparation plant;
+    private final Optional<FileWatchdogs> watchdogs;
 
     /** @param plant runs on each node before it boots, to plant a bug */
     CanaryCluster(StormRound round, ClusterUnderTest.Preparation plant) throws IOException {
-        super(ClusterUnderTest.setUp(round.shape().dataNodes(), round.shape().arbiters()));
+        super(ClusterUnderTest.setUp(round.shape().dataNodes(), round.shape().arbiters()), round.shape());
         this.round = round;
         this.plant = plant;
+        watchdogs = round.shape().witness()
+                .map(_ -> new FileWatchdogs(test(), node -> rebootAfterReset(node, Micros.now())));
     }
 
     /** Gives each node a data folder of its own size, taps the switch, and boots the nodes. */
@@ -62,6 +67,9 @@ final class CanaryCluster extends StormCluster {
             var settings = node.seenFromHere(settings(node));
             Files.writeString(settings,
                     withAllLinks(round.machine(), Files.readString(settings)) + "metrics = 127.0.0.1:7485\n");
+            if (watchdogs.isPresent()) {
+                test().cluster().addSetting(node, FileWatchdogs.SETTING);
+            }
             // A newcomer's settings are made from these.
             var original = lab().client()
                     .seenFromHere(Path.of("/run/disk/cluster", node.name(), "quorated.conf"));
@@ -83,6 +91,9 @@ final class CanaryCluster extends StormCluster {
         PowerSwitch.install(node);
         if (round.has(Blow.Kind.CLOCK_STEP, node.name())) {
             WallClock.install(node);
+        }
+        if (watchdogs.isPresent()) {
+            FileWatchdogs.boot(node);
         }
         plant.prepare(node);
         int crowd = node.name().equals("n1") && !machines().contains(node) ? round.machine().crowd() : 0;
@@ -167,7 +178,7 @@ final class CanaryCluster extends StormCluster {
         if (round.machine().has(StormMachine.Trait.NO_REAL_TIME)) {
             text.append("property failure-detection=2s\n");
         }
-        if (round.shape().hasFenceDevice()) {
+        if (round.shape().hasPowerSwitch()) {
             text.append("primitive power stonith:fence_lab params pcmk_host_list=")
                     .append(String.join(",", round.shape().dataNodes())).append('\n');
         }
@@ -188,6 +199,7 @@ final class CanaryCluster extends StormCluster {
 
     @Override
     public void close() throws IOException {
+        watchdogs.ifPresent(FileWatchdogs::close);
         super.close();
         if (Files.exists(pages)) {
             try (var copies = Files.newDirectoryStream(pages)) {

@@ -66,6 +66,22 @@ final class Contacts {
                 .mapToLong(struck -> effect(struck).until()).max().orElse(0);
     }
 
+    /**
+     * Whether a fault before that moment may have parted a node from its living peer or from the witness. A
+     * node that has only lost a dead peer reads the witness, and finds no verdict.
+     */
+    boolean wasCutOrDown(String node, long before) {
+        var peer = shape.next(node);
+        return seen.blows().stream().filter(struck -> struck.possibly().from() <= before).map(Struck::blow)
+                .anyMatch(blow -> cuts(blow, node, peer) || switch (blow.kind()) {
+                    case WITNESS_DEAD -> true;
+                    case LOSS -> blow.amount() > LIGHT_LOSS;
+                    case WITNESS_LOST -> blow.node().equals(node);
+                    case TCP_CUT, LARGE_PACKETS_CUT -> blow.node().equals(node) && shape.hasObjectStore();
+                    default -> blow.node().equals(node) && takesDown(blow);
+                });
+    }
+
     /** The periods in which a condition held for at least that long. Too short a gap does not end one. */
     private List<Period> periods(LongPredicate holds, long least) {
         var found = new ArrayList<Period>();

@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.crmsh.demo.MysqlDrbd;
@@ -28,7 +29,8 @@ import org.quorate.faults.RoundRecord.Shot;
 
 /**
  * MySQL on DRBD in two virtual machines, while a client inserts rows. As in config-examples, they have an
- * arbiter and watchdogs, or are a pair with fence devices. Each node keeps its traces on its own disk.
+ * arbiter and watchdogs, or are a pair with fence devices or a witness. Each node keeps its traces on its
+ * own disk.
  */
 final class DatabaseCluster extends StormCluster {
 
@@ -40,20 +42,24 @@ final class DatabaseCluster extends StormCluster {
     private final MysqlDrbd example = new MysqlDrbd(ClusterUnderTest.HOME);
     private final Poller writer;
     private final Map<LabNode, LabProcess> supervisors = new ConcurrentHashMap<>();
-    private final List<Shot> resets = new CopyOnWriteArrayList<>();
+    /** It dates the resets, because the firmware is busy for seconds while it boots the other machine. */
+    private final ScheduledExecutorService onlooker = Executors.newSingleThreadScheduledExecutor();
+    private final Map<LabNode, Long> foundReset = new ConcurrentHashMap<>();
 
     DatabaseCluster(StormShape shape) throws IOException {
         super(ClusterUnderTest.setUp(
                 LabPlan.of(shape.voters().toArray(String[]::new)).withMachines("n1", "n2"),
-                shape.arbiters()));
+                shape.arbiters()), shape);
         this.shape = shape;
         writer = example.poll(lab());
+        var _ = onlooker.scheduleWithFixedDelay(() -> lab().nodes().stream().filter(DatabaseCluster::isReset)
+                .forEach(node -> foundReset.putIfAbsent(node, Micros.now())), 0, 100, TimeUnit.MILLISECONDS);
     }
 
     /** Creates the database, and boots the nodes. */
     void switchOn() throws IOException {
         example.install(lab());
-        if (!shape.isPair()) {
+        if (shape != StormShape.FENCED_PAIR) {
             MysqlDrbd.enableWatchdogs(test().cluster());
         }
         for (var node : lab().nodes()) {
@@ -78,9 +84,10 @@ final class DatabaseCluster extends StormCluster {
     /** The examples' resources, as a file on n2. */
     String configuration() throws IOException {
         var node = lab().node("n2");
-        Files.writeString(file(node, "storm.crm"), (shape.isPair() ? PowerSwitch.inThePairsExample() : "")
-                + Files.readString(node.seenFromHere(example.writeTo(node)))
-                + "property failure-detection=" + detection() + "\n");
+        Files.writeString(file(node, "storm.crm"),
+                (shape == StormShape.FENCED_PAIR ? PowerSwitch.inThePairsExample() : "")
+                        + Files.readString(node.seenFromHere(example.writeTo(node)))
+                        + "property failure-detection=" + detection() + "\n");
         return node.disk().resolve("storm.crm").toString();
     }
 
@@ -88,12 +95,16 @@ final class DatabaseCluster extends StormCluster {
         return writer.good() > 0;
     }
 
+    private static boolean isReset(LabNode node) {
+        return !node.isAlive() && node instanceof MachineNode machine
+                && machine.kernelLog().stream().anyMatch(line -> line.contains(RESET));
+    }
+
     @Override
     void bootIfDue(LabNode node) throws IOException {
-        if (!node.isAlive() && node instanceof MachineNode machine
-                && machine.kernelLog().stream().anyMatch(line -> line.contains(RESET))) {
-            resets.add(new Shot(node.name(), Micros.now(), Shot.Means.WATCHDOG));
-            node.revive();
+        if (isReset(node)) {
+            rebootAfterReset(node, foundReset.getOrDefault(node, Micros.now()));
+            foundReset.remove(node);
         }
         if (node.isAlive() && !hasBooted(node)) {
             example.prepare(node);
@@ -133,11 +144,6 @@ final class DatabaseCluster extends StormCluster {
     @Override
     List<RoundRecord.Heartbeat> wire() {
         return List.of();
-    }
-
-    @Override
-    List<Shot> shots() {
-        return Stream.concat(super.shots().stream(), resets.stream()).toList();
     }
 
     @Override
@@ -183,12 +189,14 @@ final class DatabaseCluster extends StormCluster {
     }
 
     String summary() {
-        return "acknowledged rows: " + writer.good() + ", fencings: " + super.shots().size() + ", resets: "
-                + resets.size();
+        long resets = shots().stream().filter(shot -> shot.means() == Shot.Means.WATCHDOG).count();
+        return "acknowledged rows: " + writer.good() + ", fencings: " + (shots().size() - resets)
+                + ", resets: " + resets;
     }
 
     @Override
     public void close() throws IOException {
+        onlooker.shutdownNow();
         writer.close();
         super.close();
     }

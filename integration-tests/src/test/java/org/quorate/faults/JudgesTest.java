@@ -292,6 +292,20 @@ class JudgesTest {
         assertThat(harm()).isEqualTo(isAllowed ? List.of() : List.of("n1 was reset at 15.000 s"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"POWER_LOSS, n2, CLOCK_STEP, false", "DAEMON_STALLED, n2, TCP_CUT, false",
+            "TCP_CUT, n2, WITNESS_DEAD, false", "POWER_LOSS, n2, WITNESS_LOST, true",
+            "SILENCE, n2, CLOCK_STEP, true", "DAEMON_STALLED, n1, CLOCK_STEP, true"})
+    void aNodeThatReadsItsWitnessOutlivesADeadPeer(Blow.Kind kind, String node, Blow.Kind alsoAtFirst,
+            boolean isAllowed) {
+        shape = StormShape.WITNESS_DISK;
+        strike(kind, node, 1000, 17_000);
+        strike(alsoAtFirst, "n1", 1000, 17_000);
+        shots.add(new Shot("n1", 15 * Micros.SECOND, Shot.Means.WATCHDOG));
+
+        assertThat(harm()).isEqualTo(isAllowed ? List.of() : List.of("n1 was reset at 15.000 s"));
+    }
+
     @Test
     void twoPrimariesAreTwoOwners() {
         machine = StormMachine.OF_A_DATABASE;

@@ -58,7 +58,9 @@ final class NoHarmJudge {
     /** The node was lost, its grace is over, and the faults took a good part of that grace. */
     private boolean isEarned(Shot shot) {
         if (shot.means() == Shot.Means.WATCHDOG) {
-            return isPastGrace(shot.node(), shot.at()) || isUnfed(shot);
+            return isUnfed(shot) || (isPastGrace(shot.node(), shot.at())
+                    && (seen.round().shape().witness().isEmpty()
+                            || contacts.wasCutOrDown(shot.node(), shot.at())));
         }
         var shape = seen.round().shape();
         // In a pair the shooter must be able to take over.
@@ -119,7 +121,8 @@ final class NoHarmJudge {
         return switch (kind) {
             case PAUSED -> isYoung || (!isKept && endsIn(run, lost(run.node())));
             case STOPPED, ADDRESS -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
-            case DATA -> isYoung || (seen.round().hasWatchdogs() && isPastGrace(run.node(), run.until()));
+            case DATA ->
+                isYoung || (seen.round().stopsDataAfterItsGrace() && isPastGrace(run.node(), run.until()));
             case AT_LEAST_ONE -> isAlsoElsewhere(run)
                     || (!isLastOfTwo(run) && (isYoung || (!isKept && endsIn(run, lost(run.node())))));
         };

@@ -140,10 +140,13 @@ final class RoundRun {
         }
     }
 
-    /** Loads the resources and waits until they run. Returns what is wrong if they do not. */
+    /** Adds any witness and the resources, and waits until they run. Returns what is wrong otherwise. */
     private List<String> configure(String file) throws IOException {
         var limit = HealingJudge.limit(round);
         var wrong = await(limit, this::unsettled);
+        if (wrong.isEmpty()) {
+            wrong = cluster.addWitness();
+        }
         if (wrong.isEmpty()) {
             var said = cluster.type(cluster.lab().node("n2"), limit,
                     List.of("crm", "-F", "configure", "load", "update", file));
@@ -264,6 +267,7 @@ final class RoundRun {
 
     private List<String> unhealthy(List<String> wanted) throws IOException {
         var wrong = new ArrayList<>(unsettled());
+        wrong.addAll(cluster.unwitnessed());
         wrong.addAll(cluster.unhealthy(wanted));
         return wrong;
     }

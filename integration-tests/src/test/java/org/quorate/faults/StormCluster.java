@@ -7,13 +7,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Output;
+import org.quorate.witness.LabWitness;
 
 /**
  * The machines that a storm hits. A node that gets power boots by itself, and a supervisor runs its daemon as
@@ -28,14 +31,18 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
     private final NamespaceLab lab;
     private final PowerSwitch power;
     private final List<LabNode> machines = new CopyOnWriteArrayList<>();
+    private final List<RoundRecord.Shot> resets = new CopyOnWriteArrayList<>();
+    private final Optional<LabWitness> witness;
     private final Thread firmware = Thread.ofPlatform().daemon().name("firmware")
             .unstarted(this::keepBooting);
     private volatile boolean hasEnded;
 
-    StormCluster(ClusterUnderTest test) {
+    StormCluster(ClusterUnderTest test, StormShape shape) throws IOException {
         this.test = test;
         lab = (NamespaceLab) test.lab();
         power = new PowerSwitch(lab);
+        var kind = shape.witness();
+        witness = kind.isEmpty() ? Optional.empty() : Optional.of(LabWitness.open(test, kind.get()));
     }
 
     /** Boots the node if it has power and has not booted yet. The lab's lock keeps the power on meanwhile. */
@@ -88,6 +95,31 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
                 bootIfDue(node);
             }
         }
+    }
+
+    /** Turns a node on that its watchdog has reset at that moment. */
+    void rebootAfterReset(LabNode node, long moment) throws IOException {
+        resets.add(new RoundRecord.Shot(node.name(), moment, RoundRecord.Shot.Means.WATCHDOG));
+        powerOn(node);
+    }
+
+    LabWitness witness() {
+        return witness.orElseThrow();
+    }
+
+    /** Adds the shape's witness, if it has one, and returns what went wrong. */
+    List<String> addWitness() throws IOException {
+        return witness.isEmpty()
+                ? List.of()
+                : Stream.of(witness().add()).filter(said -> !said.succeeded()).map(Output::text).toList();
+    }
+
+    /** What keeps the witness from fencing either node. */
+    List<String> unwitnessed() {
+        return witness.isEmpty() || test.cluster().get(lab.node("n2"), "/v1/cluster/witness")
+                .filter(LabWitness::servesBoth).isPresent()
+                        ? List.of()
+                        : List.of("the witness does not serve both nodes");
     }
 
     ClusterUnderTest test() {
@@ -153,7 +185,9 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
     }
 
     List<RoundRecord.Shot> shots() {
-        return power.shots().stream().map(shot -> new RoundRecord.Shot(shot.node(), shot.begunNanos() / 1000))
+        return Stream.concat(resets.stream(),
+                power.shots().stream()
+                        .map(shot -> new RoundRecord.Shot(shot.node(), shot.begunNanos() / 1000)))
                 .toList();
     }
 
@@ -177,6 +211,9 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
             hasEnded = true;
             power.close();
             test.close();
+            if (witness.isPresent()) {
+                witness().close();
+            }
         }
     }
 }

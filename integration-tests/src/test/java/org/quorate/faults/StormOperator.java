@@ -195,7 +195,7 @@ final class StormOperator {
     private boolean needsForcedQuorum() {
         var status = cluster.call(desk(), patience, "/v1/status").text();
         return round.shape().isPair() && status.contains("force-quorum")
-                && (!round.shape().hasFenceDevice() || status.contains("has left or was restarted"));
+                && (!round.shape().canFence() || status.contains("has left or was restarted"));
     }
 
     /** The voters change one at a time, and the newcomer cannot be added while a voter is refused. */

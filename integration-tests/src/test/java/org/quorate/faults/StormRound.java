@@ -62,8 +62,10 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     }
 
     private static Blow blow(SplittableRandom dice, StormShape shape, StormMachine machine, Duration at) {
+        boolean hitsWitness = shape.witness().isPresent() && dice.nextInt(4) == 0;
         var kind = oneOf(dice,
                 Stream.of(Blow.Kind.values()).filter(each -> each != Blow.Kind.FIRST_NETWORK_LOST)
+                        .filter(each -> each.hitsWitness() == hitsWitness)
                         .filter(each -> !machine.isVirtual() || each.reachesVirtualMachines()).toList());
         var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
         int lengthMs = switch (kind) {
@@ -71,7 +73,8 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
                     GUARDIAN_STALLED ->
                 dice.nextInt(4000, 10_000);
             case DAEMON_KILLED, GUARDIAN_KILLED, BOTH_KILLED -> 2000;
-            default -> shape == StormShape.FENCED_PAIR && dice.nextInt(5) == 0
+            case WITNESS_LOST, WITNESS_DEAD -> dice.nextInt(2000, DUEL_MS);
+            default -> shape.isPair() && shape.canFence() && dice.nextInt(5) == 0
                     ? DUEL_MS
                     : oneOf(dice, LENGTHS_MS);
         };
@@ -87,7 +90,9 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
 
     private static Chore chore(SplittableRandom dice, StormShape shape, StormMachine machine,
             Duration latest) {
+        // A newcomer would get the machine on which the object store runs.
         var kind = oneOf(dice, Stream.of(Chore.Kind.values())
+                .filter(each -> each != Chore.Kind.JOIN || !shape.hasObjectStore())
                 .filter(each -> !machine.isVirtual() || each.canBeRepeated()).toList());
         var services = StormService.of(shape, Math.min(machine.resources(), 8));
         var target = switch (kind) {
@@ -108,8 +113,8 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         return machine.isVirtual() ? StormService.OF_A_DATABASE : StormService.of(shape, machine.resources());
     }
 
-    /** As in config-examples/mysql-drbd, which has no fence device. */
-    boolean hasWatchdogs() {
+    /** As in config-examples/mysql-drbd, where only a watchdog guards the data. */
+    boolean stopsDataAfterItsGrace() {
         return machine.isVirtual() && !shape.isPair();
     }
 

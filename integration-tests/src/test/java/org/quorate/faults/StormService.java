@@ -59,7 +59,7 @@ record StormService(String name, Kind kind, Manner manner, String home) {
                 new StormService("gateway", Kind.AT_LEAST_ONE, Manner.PLAIN, "n1"),
                 new StormService("login", Kind.PAUSED, Manner.LOGIN, "n1"),
                 new StormService("workers", Kind.PAUSED, Manner.WORKERS, "n1")));
-        if (shape.hasFenceDevice()) {
+        if (shape.canFence()) {
             all.add(new StormService("data", Kind.DATA, Manner.PLAIN, "n1"));
         }
         for (int number = all.size() + 1; number <= count; number++) {

@@ -2,11 +2,16 @@ package org.quorate.faults;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
-/** The clusters that a storm hits. All but the plain pair have a fence device. */
+/** The clusters that a storm hits. All but the plain pair have a power switch or a witness. */
 enum StormShape {
 
-    THREE("n1 n2 n3"), ARBITER("n1 n2 arbiter"), PAIR("n1 n2"), FENCED_PAIR("n1 n2");
+    THREE("n1 n2 n3"), ARBITER("n1 n2 arbiter"), PAIR("n1 n2"), FENCED_PAIR("n1 n2"),
+    // Pairs with each kind of witness.
+    WITNESS_DISK("n1 n2"), WITNESS_AZURITE("n1 n2"), WITNESS_MINIO("n1 n2");
+
+    private static final List<StormShape> IN_TURN = List.of(THREE, ARBITER, PAIR, FENCED_PAIR);
 
     private final String nodes;
 
@@ -14,9 +19,9 @@ enum StormShape {
         this.nodes = nodes;
     }
 
-    /** Consecutive seeds take the shapes in turn. */
+    /** Consecutive seeds take the shapes without a witness in turn. */
     static StormShape of(long seed) {
-        return values()[Math.floorMod(seed, values().length)];
+        return IN_TURN.get(Math.floorMod(seed, IN_TURN.size()));
     }
 
     static StormShape named(String word) {
@@ -44,8 +49,23 @@ enum StormShape {
         return voters().size() == 2;
     }
 
-    boolean hasFenceDevice() {
+    boolean canFence() {
         return this != PAIR;
+    }
+
+    boolean hasPowerSwitch() {
+        return canFence() && witness().isEmpty();
+    }
+
+    /** The kind of its witness. */
+    Optional<String> witness() {
+        return Optional.of(toString()).filter(word -> word.startsWith("witness-"))
+                .map(word -> word.substring(word.indexOf('-') + 1));
+    }
+
+    /** Whether the faults of the network reach its witness too. */
+    boolean hasObjectStore() {
+        return this == WITNESS_AZURITE || this == WITNESS_MINIO;
     }
 
     @Override

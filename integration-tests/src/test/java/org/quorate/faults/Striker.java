@@ -49,6 +49,9 @@ final class Striker {
             case LARGE_PACKETS_CUT -> hold(new NetworkFault.LargePacketsCut());
             case LOSS -> hold(new NetworkFault.Lossy(blow.amount()));
             case FLAPPING -> flap();
+            case WITNESS_LOST ->
+                hold(() -> cluster.witness().hideFrom(node), () -> cluster.witness().showTo(node));
+            case WITNESS_DEAD -> hold(cluster.witness()::fail, cluster.witness()::recover);
             case PULLED_CABLE -> hold(ifOn(node::cutLink), ifOn(node::healLink));
             case CLOCK_STEP -> hold(ifBooted(() -> WallClock.set(node, blow.amount())),
                     ifBooted(() -> WallClock.set(node, 0)));

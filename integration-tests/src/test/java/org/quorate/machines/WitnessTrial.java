@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -19,43 +17,33 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.LabNode;
-import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.Output;
 import org.quorate.faults.ProgressPrinter;
-import org.quorate.witness.ObjectServer;
+import org.quorate.witness.LabWitness;
 
 /** {@code ./verify --pair RUNS WITNESS}: softdog, and the witness that {@code QUORATE_WITNESS} names. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WitnessTrial extends DatabasePair {
 
     private static final String RESET = "softdog: Initiating system reboot";
-    /** A link to the shared disk, so that a machine can lose it. */
-    private static final String DISK = "/dev/witness";
 
     private final String kind = System.getenv().getOrDefault("QUORATE_WITNESS", "disk");
-    private Optional<LabProcess> server = Optional.empty();
+    private LabWitness witness;
 
     @BeforeAll
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void start() throws IOException {
         MysqlDrbd.enableWatchdogs(test.cluster());
         example.start(test.cluster());
-        test.prepareWith(node -> {
-            example.prepare(node);
-            node.exec("ln", "-sf", MachineNode.SHARED_DISK, DISK);
-        });
+        test.prepareWith(example::prepare);
         test.mend();
         var node = test.node("n1");
         test.crm(node, "configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
-        reachWitness(true);
-        if (kind.equals("disk")) {
-            ProgressPrinter.say(test.crm(node, "cluster", "witness", "add", DISK).text());
-        } else {
-            var store = ObjectServer.valueOf(kind.toUpperCase(Locale.ROOT));
-            server = Optional.of(store.startIn(test));
-            assertThat(store.addTo(test, ObjectServer.KEY).text()).contains("survives");
-        }
+        witness = LabWitness.open(test, kind);
+        var added = witness.add().text();
+        assertThat(added).contains("survives");
+        ProgressPrinter.say(added);
         test.crm(node, "configure", "load", "update", example.writeTo(node).toString());
         if (kind.equals("azurite")) {
             test.crm(node, "configure", "load", "update",
@@ -64,25 +52,15 @@ class WitnessTrial extends DatabasePair {
         mend();
     }
 
-    private void reachWitness(boolean isThere) throws IOException {
-        if (server.isPresent()) {
-            server.get().signal(isThere ? "CONT" : "STOP");
-        }
-        for (var node : test.cluster().up()) {
-            assertThat(node.exec("ln", "-sf", isThere ? MachineNode.SHARED_DISK : "/dev/gone", DISK).exit())
-                    .isZero();
-        }
-    }
-
     @Override
     void mend() throws IOException {
         super.mend();
-        awaitOfBoth("have submitted", node -> node.flag("submitted", false) && !node.has("trouble"));
+        awaitWitness("both have submitted", LabWitness::servesBoth);
     }
 
-    private void awaitOfBoth(String what, Function<JsonAt, Boolean> condition) {
-        test.await("both " + what, LIMIT, () -> test.cluster().get(serving(), "/v1/cluster/witness")
-                .map(said -> said.list("nodes", condition)).equals(Optional.of(List.of(true, true))));
+    private void awaitWitness(String what, Predicate<JsonAt> condition) {
+        test.await(what, LIMIT,
+                () -> test.cluster().get(serving(), "/v1/cluster/witness").filter(condition).isPresent());
     }
 
     @Order(1)
@@ -136,13 +114,14 @@ class WitnessTrial extends DatabasePair {
         var process = serves.exec("pidof", "mariadbd");
         long begun = System.nanoTime();
 
-        reachWitness(false);
-        awaitOfBoth("warn", node -> node.has("trouble"));
+        witness.fail();
+        awaitWitness("both warn",
+                said -> said.list("nodes", node -> node.has("trouble")).equals(List.of(true, true)));
         serves.cutLink();
         Thread.sleep(Duration.ofSeconds(3));
         serves.healLink();
         Thread.sleep(Duration.ofMinutes(runs));
-        reachWitness(true);
+        witness.recover();
 
         assertThat(test.cluster().up()).hasSize(2);
         assertThat(serves.exec("pidof", "mariadbd")).isEqualTo(process).matches(Output::succeeded);
@@ -156,10 +135,10 @@ class WitnessTrial extends DatabasePair {
         int known = idle.kernelLog().size();
         long begun = System.nanoTime();
 
-        reachWitness(false);
+        witness.fail();
         idle.cutLink();
         test.await("both are reset", LIMIT, () -> test.lab().nodes().stream().noneMatch(LabNode::isAlive));
-        reachWitness(true);
+        witness.recover();
 
         assertThat(idle.kernelLog().stream().skip(known)).noneMatch(line -> line.contains(PROMOTION));
         mend();

@@ -19,7 +19,7 @@ import org.quorate.crmsh.lab.LabNode;
  * Stands in for the watchdogs of nodes in namespaces. Each is a file, and a node that has stopped appending
  * to it loses its power.
  */
-final class FileWatchdogs implements AutoCloseable {
+public final class FileWatchdogs implements AutoCloseable {
 
     private static final Path DEVICE = Path.of("/run/watchdog");
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -31,17 +31,24 @@ final class FileWatchdogs implements AutoCloseable {
             cat /proc/sys/kernel/random/uuid >/run/boot_id
             mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
             """;
-    static final String SETTING = "watchdog = " + DEVICE + " " + TIMEOUT.toSeconds() + "s";
+    public static final String SETTING = "watchdog = " + DEVICE + " " + TIMEOUT.toSeconds() + "s";
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final Map<LabNode, Instant> resets = new ConcurrentHashMap<>();
+    private final ClusterUnderTest.Preparation afterReset;
 
     FileWatchdogs(ClusterUnderTest test) {
+        this(test, _ -> {});
+    }
+
+    /** @param afterReset is given each node that has just lost its power */
+    public FileWatchdogs(ClusterUnderTest test, ClusterUnderTest.Preparation afterReset) {
+        this.afterReset = afterReset;
         var _ = timer.scheduleWithFixedDelay(() -> test.lab().nodes().forEach(node -> look(test, node)), 0,
                 100, TimeUnit.MILLISECONDS);
     }
 
-    static void boot(LabNode node) throws IOException {
+    public static void boot(LabNode node) throws IOException {
         assertThat(node.exec("sh", "-c", BOOT).exit()).isZero();
     }
 
@@ -56,6 +63,7 @@ final class FileWatchdogs implements AutoCloseable {
                     .toInstant().isBefore(starvedSince)) {
                 resets.put(node, Instant.now());
                 test.powerOff(node);
+                afterReset.prepare(node);
             }
         } catch (IOException | IllegalStateException _) {
             // The node is booting, or has just lost its power.

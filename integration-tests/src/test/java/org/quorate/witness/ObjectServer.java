@@ -90,7 +90,11 @@ public enum ObjectServer {
     }
 
     private URI in(ClusterUnderTest test) {
-        return URI.create("http://" + test.lab().client().address() + ":" + (this == MINIO ? 9000 : 10_000));
+        return URI.create("http://" + test.lab().client().address() + ":" + port());
+    }
+
+    int port() {
+        return this == MINIO ? 9000 : 10_000;
     }
 
     /** Types {@code witness add} on n1, with that key. */

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -71,9 +70,7 @@ class WitnessIT {
         test.await("both have submitted", LIMIT,
                 () -> test.lab().nodes().stream()
                         .allMatch(asked -> test.cluster().get(asked, "/v1/cluster/witness")
-                                .map(said -> said.list("nodes",
-                                        node -> node.flag("submitted", false) && !node.has("trouble")))
-                                .equals(Optional.of(List.of(true, true)))));
+                                .filter(LabWitness::servesBoth).isPresent()));
     }
 
     private void restartWithItsWindow(LabNode node) throws IOException {
