@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
 
-/** The cluster software on the machines n1 and n2, and on the node arb, which only votes. */
+/** The cluster software on the machines n1 and n2, and on any node arb, which only votes. */
 sealed interface MachineStack permits QuorateOnMachines, PacemakerOnMachines {
 
     /** Starts a node's daemons without waiting. SIGTERM to the returned process shuts them down in order. */
@@ -25,6 +25,6 @@ sealed interface MachineStack permits QuorateOnMachines, PacemakerOnMachines {
         return Optional.empty();
     }
 
-    /** Whether arb sees that the machine is no member. It costs the machines no time. */
+    /** Whether arb sees that the machine is no member. It costs the machines no time. Never in a pair. */
     boolean hasLost(LabNode machine) throws IOException;
 }

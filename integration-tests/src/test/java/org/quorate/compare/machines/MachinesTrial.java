@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.compare.Stack.Product;
-import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.faults.ProgressPrinter;
 
@@ -93,7 +92,7 @@ class MachinesTrial {
         }
         var name = "set-up | " + protection.title() + " | " + product.title();
         var logs = FOLDER.resolve((product + "-" + protection).toLowerCase(Locale.ROOT));
-        try (var lab = Lab.open(MysqlDrbd.plan());
+        try (var lab = Lab.open(protection.plan());
                 var rig = new DatabaseRig(lab, stack(product, protection, lab), logs)) {
             rig.begin(product == Product.QUORATE ? properties : Map.of());
             for (var event : events) {

@@ -13,13 +13,20 @@ import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.MachineNode;
 
 /**
- * Debian's Pacemaker with its default timing, and sbd without a disk as the watchdog. The node arb runs only
+ * Debian's Pacemaker with its default timing, and sbd for the watchdog and the disk. The node arb runs only
  * Corosync. It shares the host's kernel, so sbd never runs there.
  */
 final class PacemakerOnMachines implements MachineStack {
 
     /** Twice the timeout in Debian's /etc/default/sbd, as sbd(8) advises. */
     private static final String SBD_CONFIGURATION = "property stonith-watchdog-timeout=10s\n";
+
+    /** The node with more resources wins a duel. */
+    private static final String DISK_CONFIGURATION = """
+            primitive sbd stonith:external/sbd params sbd_device=%s
+            rsc_defaults priority=1
+            property priority-fencing-delay=15s
+            """.formatted(MachineNode.SHARED_DISK);
 
     /** Probes on a node without Pacemaker would block every start. */
     private static final String ONLY_VOTES = "location only-votes /./ resource-discovery=never -inf: arb\n";
@@ -32,6 +39,9 @@ final class PacemakerOnMachines implements MachineStack {
         this.lab = lab;
         this.protection = protection;
         stack = Stack.Product.PACEMAKER.setUp(lab);
+        if (protection == Protection.DISK) {
+            run(lab.node("n1"), "sbd", "-d", MachineNode.SHARED_DISK, "create");
+        }
     }
 
     @Override
@@ -42,7 +52,8 @@ final class PacemakerOnMachines implements MachineStack {
                         BundledScript.of(MachineStack.class, "pacemaker-machine.sh")
                                 + BundledScript.of(Stack.class, "pacemaker.sh"),
                         "sh", ClusterUnderTest.HOME.toString(),
-                        protection == Protection.WATCHDOG ? "sbd" : "-")
+                        protection == Protection.DEVICE ? "-" : "sbd",
+                        protection == Protection.DISK ? MachineNode.SHARED_DISK : "")
                 : LabCommand.of("corosync", "-f", "-c", node.disk().resolve("corosync.conf").toString());
         return node.start(command.loggingTo(node.disk().resolve("corosync.log")));
     }
@@ -52,8 +63,12 @@ final class PacemakerOnMachines implements MachineStack {
         var node = lab.node("n1");
         var file = node.disk().resolve("load.crm");
         // Corosync has named the nodes.
-        Files.writeString(node.seenFromHere(file), example.replaceAll("(?m)^node .*$", "") + ONLY_VOTES
-                + (protection == Protection.DEVICE ? Protection.DEVICE_CONFIGURATION : SBD_CONFIGURATION));
+        Files.writeString(node.seenFromHere(file),
+                example.replaceAll("(?m)^node .*$", "") + switch (protection) {
+                    case WATCHDOG -> ONLY_VOTES + SBD_CONFIGURATION;
+                    case DEVICE -> ONLY_VOTES + Protection.DEVICE_CONFIGURATION;
+                    case DISK -> DISK_CONFIGURATION;
+                });
         var output = stack.crm(node, "--force", "configure", "load", "update", file.toString());
         if (!output.succeeded()) {
             throw new IOException("crmsh did not load the example: " + output.text().strip());
@@ -72,6 +87,9 @@ final class PacemakerOnMachines implements MachineStack {
 
     @Override
     public boolean hasLost(LabNode machine) throws IOException {
+        if (protection == Protection.DISK) {
+            return false;
+        }
         var said = lab.node("arb").exec("corosync-quorumtool", "-l").text();
         return said.contains(" arb ") && !said.contains(" " + machine.name());
     }

@@ -1,9 +1,15 @@
 package org.quorate.compare.machines;
 
+import java.io.IOException;
+import org.quorate.crmsh.demo.MysqlDrbd;
+import org.quorate.crmsh.lab.LabPlan;
+
 /** What ends a silent machine's ownership of the disk. */
 enum Protection {
 
-    WATCHDOG("watchdog"), DEVICE("fence device");
+    WATCHDOG("watchdog"), DEVICE("fence device"),
+    /** A pair with softdog, and SBD or a witness on the disk. The others have a third voter. */
+    DISK("shared disk");
 
     /** The lab decides when a machine boots again, so that the boot does not slow the takeover down. */
     static final String DEVICE_CONFIGURATION = """
@@ -15,6 +21,10 @@ enum Protection {
 
     Protection(String title) {
         this.title = title;
+    }
+
+    LabPlan plan() throws IOException {
+        return this == DISK ? MysqlDrbd.pair() : MysqlDrbd.plan();
     }
 
     String title() {

@@ -1,4 +1,5 @@
-# Lets Pacemaker run the example on a machine. $1 is Quorate's distribution; $2 is "sbd" for a watchdog.
+# Lets Pacemaker run the example on a machine. $1 is Quorate's distribution; $2 is "sbd" for a watchdog; $3 is
+# the disk of sbd, or empty.
 set -e
 # DRBD's handlers call Pacemaker's own commands. The address has the same agent as under Quorate.
 sed -i 's|PATH=[^ ]*/lib/helpers:[^ ]* ||' /etc/drbd.d/mysql.res
@@ -20,6 +21,7 @@ if [ "$2" = sbd ] && [ ! -e /run/sbd.pid ]; then
     # shellcheck disable=SC1091
     . /etc/default/sbd
     export SBD_WATCHDOG_DEV=/dev/watchdog1
+    [ -z "$3" ] || export SBD_DEVICE="$3"
     sbd -p /run/sbd.pid watch >>/run/disk/sbd.log 2>&1 &
     export starting_sbd=$!
 fi
