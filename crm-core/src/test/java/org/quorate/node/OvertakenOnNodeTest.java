@@ -11,6 +11,7 @@ import static org.quorate.state.Story.start;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.ExitCode;
 import org.quorate.node.LocalState.Intent;
@@ -46,8 +47,8 @@ class OvertakenOnNodeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void whatAProbeHasReportedAsStoppedIsNotResumed(boolean isAgreedAndErased) {
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void whatAProbeHasReportedAsStoppedIsNotResumed(boolean isAgreedAndErased, boolean isFoundElsewhere) {
         node.running("db");
         story.refresh("db");
         story.adopt(fresh(probe("n1", 1, "db")));
@@ -59,8 +60,11 @@ class OvertakenOnNodeTest {
         if (isAgreedAndErased) {
             story.apply(report);
             story.refresh("db");
-            node.observeState();
         }
+        if (isFoundElsewhere) {
+            story.ran(probe("n2", 1, "db"), 0);
+        }
+        node.observeState();
 
         node.renew();
 

@@ -101,14 +101,16 @@ class TermsChangesTest {
     }
 
     @Test
-    void everyChangeOfThePresencesOrTheVotersHasTheTermsReviewed() {
+    void everyChangeOfThePresencesTheVotersOrANodesTimesHasTheTermsReviewed() {
         assertThat(List.of(new Command.TurnOnGraces(NOON), Story.joined("n1", 2), lost("n1", 1),
                 new Command.NodeLeaving(n("n1"), i(1), NOON), new Command.NodeLeft(n("n1"), i(1), NOON),
                 new Command.NodeRestarting(n("n1"), i(1), Command.NodeRestarting.WINDOW, NOON),
                 new Command.ChangeVoters("k", NOON, Story.ORIGIN, -1, Story.PAIR,
                         new VoterChange.Remove(n("n2"))),
                 new Command.VoterAdmitted(1, n("n2"), 1, NOON), new Command.FormPair(Story.PAIR, NOON),
-                new Command.WentAlone(n("n1"), Warrant.OUT, "", 1, 1, Story.PAIR, NOON)))
+                new Command.WentAlone(n("n1"), Warrant.OUT, "", 1, 1, Story.PAIR, NOON),
+                new Command.AllowanceAsked(n("n1"), i(1), Duration.ofSeconds(1), NOON),
+                new Command.FreezeAnnounced(n("n1"), i(1), Duration.ofSeconds(40), NOON)))
                 .allMatch(TermsChanges::areAffectedBy);
     }
 
