@@ -38,6 +38,14 @@ class MovingTrial {
     /** What the page calls /root. */
     private static final String FOLDER = "/run/disk/";
 
+    private static final String KNOWN_BY_A_FILE = """
+            primitive marker ocf:heartbeat:Dummy
+            location marker-home marker 10: n1
+            """;
+    /** A second start would touch the file. */
+    private static final String MARKED = "stat --format=%y ";
+    private static final String OF_PACEMAKER = "/run/resource-agents/Dummy-marker.state";
+
     private final Map<String, LabProcess> running = new HashMap<>();
     private Lab lab;
     private Stack quorate;
@@ -128,20 +136,25 @@ class MovingTrial {
         awaitSettled(pacemaker);
         Files.writeString(lab.node("n1").seenFromHere(Path.of(FOLDER, "web.crm")),
                 ComparedService.NGINX.configuration(Stack.Product.PACEMAKER) + "location first service 10: "
-                        + "n1\n");
+                        + "n1\n" + KNOWN_BY_A_FILE);
         type(new ManualPage.Step("n1", "crm -F configure load update /root/web.crm"));
         var poller = served();
         var pid = NodeScript.run(lab.node("n1"), "cat /run/server.pid");
+        awaitSettled(pacemaker);
+        var marked = NodeScript.run(lab.node("n1"), MARKED + OF_PACEMAKER);
         long begun = System.nanoTime();
 
         typePage("From Pacemaker");
         assertManaged("server");
+        // The file would be gone after a reboot.
+        NodeScript.run(lab.node("n1"), "rm " + OF_PACEMAKER);
         typePage("Back to Pacemaker");
         awaitSettled(pacemaker);
 
         assertThat(NodeScript.run(lab.node("n1"), "crm_mon -1")).containsPattern("server.*Started n1\n?")
                 .doesNotContain("unmanaged");
         assertThat(NodeScript.run(lab.node("n1"), "cat /run/server.pid")).isEqualTo(pid);
+        assertThat(NodeScript.run(lab.node("n1"), MARKED + OF_PACEMAKER)).isEqualTo(marked);
         assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
     }
 

@@ -18,7 +18,6 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
-import org.quorate.crmsh.lab.MachineNode;
 
 /**
  * Runs a systemd unit as a resource on two virtual machines with real systemd, plus an arbiter. The
@@ -77,22 +76,9 @@ class SystemdIT {
                 view -> view.isQuorate() && view.isSettled() && view.members() == 3);
     }
 
-    /** Installs the units. Needed after every boot, because only the machine's disk persists. */
     private void begin(LabNode node) throws IOException {
-        var folder = test.cluster().folder(node);
-        var unit = Files.readString(ClusterUnderTest.HOME.resolve("init/quorated.service"))
-                .replace("/opt/quorate", ClusterUnderTest.HOME.toString())
-                .replace("/etc/quorate", folder.toString());
-        var disk = node.seenFromHere(node.disk());
-        Files.writeString(disk.resolve("quorated.service"), unit);
-        Files.writeString(disk.resolve("web.service"), WEB);
-        Files.writeString(disk.resolve("options"),
-                "QUORATE_JAVA_OPTS=" + MachineNode.FOR_JAVA.get("QUORATE_JAVA_OPTS") + "\n");
-        type(node, """
-                cp /run/disk/*.service /etc/systemd/system && cp /run/disk/options /etc/default/quorate &&
-                mkdir /etc/systemd/system/quorated.service.d && cd /etc/systemd/system/quorated.service.d &&
-                printf '[Unit]\\nRequiresMountsFor=/run/disk\\n' >disk.conf &&
-                systemctl daemon-reload && systemctl start --no-block quorated""");
+        Files.writeString(node.seenFromHere(node.disk()).resolve("web.service"), WEB);
+        QuoratedUnit.start(test, node);
     }
 
     private static String type(LabNode node, String command) throws IOException {
