@@ -1,6 +1,7 @@
 package org.quorate.faults;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
+import org.quorate.codec.Json;
+import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.NamespaceLab;
@@ -116,8 +119,12 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
 
     /** What keeps the witness from fencing either node. */
     List<String> unwitnessed() {
-        return witness.isEmpty() || test.cluster().get(lab.node("n2"), "/v1/cluster/witness")
-                .filter(LabWitness::servesBoth).isPresent()
+        if (witness.isEmpty()) {
+            return List.of();
+        }
+        var said = call(lab.node("n2"), Duration.ofSeconds(20), "/v1/cluster/witness");
+        return said.succeeded()
+                && LabWitness.servesBoth(JsonAt.root(Json.read(said.text().getBytes(StandardCharsets.UTF_8))))
                         ? List.of()
                         : List.of("the witness does not serve both nodes");
     }
