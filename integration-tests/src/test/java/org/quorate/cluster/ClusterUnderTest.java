@@ -33,6 +33,8 @@ public final class ClusterUnderTest implements AutoCloseable {
             .normalize();
     public static final Duration START = Duration.ofSeconds(50);
     public static final Duration RECOVERY = Duration.ofSeconds(30);
+    /** What a virtual machine's kernel says when softdog resets it. */
+    public static final String RESET = "softdog: Initiating system reboot";
     private static final Duration POLL = Duration.ofMillis(20);
     /** A long wait looks less often, because each look costs the daemons a status. */
     private static final long MOST_SLOWING_MS = 80;

@@ -35,7 +35,6 @@ import org.quorate.faults.RoundRecord.Shot;
 final class DatabaseCluster extends StormCluster {
 
     private static final List<String> PROGRAMS = List.of("unit.pl", "database.pl", "boot-database.sh");
-    private static final String RESET = "softdog: Initiating system reboot";
     private static final Duration CALL = Duration.ofSeconds(20);
 
     private final StormShape shape;
@@ -97,7 +96,7 @@ final class DatabaseCluster extends StormCluster {
 
     private static boolean isReset(LabNode node) {
         return !node.isAlive() && node instanceof MachineNode machine
-                && machine.kernelLog().stream().anyMatch(line -> line.contains(RESET));
+                && machine.kernelLog().stream().anyMatch(line -> line.contains(ClusterUnderTest.RESET));
     }
 
     @Override

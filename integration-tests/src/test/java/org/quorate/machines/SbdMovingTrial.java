@@ -33,7 +33,6 @@ import org.quorate.faults.ProgressPrinter;
 class SbdMovingTrial {
 
     private static final Duration STEP = Duration.ofMinutes(5);
-    private static final String RESET = "softdog: Initiating system reboot";
     /** The link stands for data: killing does not end it. Its inode shows a restart. */
     private static final String DATA = "stat --format=%i /run/data";
 
@@ -116,7 +115,8 @@ class SbdMovingTrial {
         await(first, DATA);
 
         assertThat(second.isAlive()).isFalse();
-        assertThat(((MachineNode) second).kernelLog()).anyMatch(line -> line.contains(RESET));
+        assertThat(((MachineNode) second).kernelLog())
+                .anyMatch(line -> line.contains(ClusterUnderTest.RESET));
         assertThat(type(first, "sbd -d /dev/ubda list")).containsPattern("n2\\s+reset\\s+n[13]");
     }
 

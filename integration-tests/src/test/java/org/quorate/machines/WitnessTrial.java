@@ -26,8 +26,6 @@ import org.quorate.witness.LabWitness;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WitnessTrial extends DatabasePair {
 
-    private static final String RESET = "softdog: Initiating system reboot";
-
     private final String kind = System.getenv().getOrDefault("QUORATE_WITNESS", "disk");
     private LabWitness witness;
 
@@ -98,7 +96,8 @@ class WitnessTrial extends DatabasePair {
             test.await("the survivor goes on alone", LIMIT,
                     () -> test.log(serves).indexOf("warrant=fenced", logged) >= 0);
 
-            assertThat(idle.kernelLog().stream().skip(known)).anyMatch(line -> line.contains(RESET))
+            assertThat(idle.kernelLog().stream().skip(known))
+                    .anyMatch(line -> line.contains(ClusterUnderTest.RESET))
                     .noneMatch(line -> line.contains(PROMOTION));
             awaitRows();
             serves.healTowards(idle);
