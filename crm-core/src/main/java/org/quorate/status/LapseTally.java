@@ -17,8 +17,10 @@ import java.util.TreeMap;
  * @param held the last look at which a lapse kept results from the log, and the number of looks since
  * @param outOfTouch the looks in a row at which the node was out of touch in any way. One trouble can follow
  *     another before either has lasted
+ * @param back the last such time that has ended
  */
-public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held, Seen outOfTouch) {
+public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held, Seen outOfTouch,
+        Return back) {
 
     /** A node offers its results again within 5 s. */
     private static final int CATCHING_UP_LOOKS = 7;
@@ -32,12 +34,29 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
     }
 
     /**
+     * A return into touch. Some signs take seconds to show, so one that follows soon may be the same trouble.
+     *
+     * @param away for how many looks the node had been out of touch
+     * @param ago the looks since then
+     */
+    public record Return(long away, long ago) {
+
+        /**
+         * For how many looks there has been trouble, if a sign has shown in that many. What a sign needs
+         * beyond the passing looks is the age of its news, and no earlier trouble makes up for that.
+         */
+        long withSignOf(long looks) {
+            return ago - looks < Look.PASSING_LOOKS ? Math.min(away, Look.PASSING_LOOKS) + looks : looks;
+        }
+    }
+
+    /**
      * A new daemon cannot know for how long a trouble has lasted, so it is out of touch until a look shows
      * otherwise.
      */
     public static LapseTally startedAt(Instant now) {
         return new LapseTally(Map.of(), -1, -1, new Seen(CATCHING_UP_LOOKS, now),
-                new Seen(Look.PASSING_LOOKS, now));
+                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0));
     }
 
     /** To be called once in {@link Look#INTERVAL}. */
@@ -48,16 +67,19 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
             next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
         }
         var out = look.isInTouch() ? now : (outOfTouch.looks() == 0 ? now : outOfTouch).again();
-        var tally = new LapseTally(next, newest, look.newest(), held.again(), out);
+        var returned = out.looks() == 0 && outOfTouch.looks() > 0
+                ? new Return(outOfTouch.looks(), 1)
+                : new Return(back.away(), back.ago() + 1);
+        var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned);
         return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
-                ? new LapseTally(next, newest, look.newest(), now, out)
+                ? new LapseTally(next, newest, look.newest(), now, out, returned)
                 : tally;
     }
 
     /** The signs that have lasted, and that this look still shows. The worst comes first. */
     public List<Lapse> lapses(Look look) {
         var lapses = new ArrayList<Lapse>();
-        for (var sign : seen.isEmpty() ? List.<Look.Sign>of() : look.signs(due)) {
+        for (var sign : shown(look)) {
             var known = seen.get(sign.key());
             if (known != null && known.looks() >= sign.looks()) {
                 lapses.add(new Lapse(sign.kind(), sign.node().value(), sign.text(), known.since()));
@@ -76,11 +98,28 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
             return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, self,
                     "the log works again, and may still lack results", held.since()));
         }
+        return troubledSince(look)
+                .map(since -> new Lapse(Lapse.Kind.CATCHES_UP, self,
+                        "node " + self + " is not in touch with the cluster yet", since))
+                .or(() -> look.rejoining().map(node -> new Lapse(Lapse.Kind.CATCHES_UP, node.value(),
+                        "node " + node + " is joining again", outOfTouch.since())));
+    }
+
+    /** Present if troubles that have followed each other have lasted together. */
+    private Optional<Instant> troubledSince(Look look) {
         if (outOfTouch.looks() >= Look.PASSING_LOOKS && !look.isInTouch()) {
-            return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, self,
-                    "node " + self + " is not in touch with the cluster yet", outOfTouch.since()));
+            return Optional.of(outOfTouch.since());
         }
-        return look.rejoining().map(node -> new Lapse(Lapse.Kind.CATCHES_UP, node.value(),
-                "node " + node + " is joining again", outOfTouch.since()));
+        for (var sign : shown(look)) {
+            var known = seen.get(sign.key());
+            if (known != null && !sign.isOfALink() && back.withSignOf(known.looks()) >= sign.looks()) {
+                return Optional.of(known.since());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Look.Sign> shown(Look look) {
+        return seen.isEmpty() ? List.of() : look.signs(due);
     }
 }

@@ -38,7 +38,16 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
      * @param key is the same for as long as the trouble is
      * @param looks how many in a row must show it
      */
-    record Sign(String key, int looks, Kind kind, NodeName node, String text) {}
+    record Sign(String key, int looks, Kind kind, NodeName node, String text) {
+
+        /** The nodes can be in touch over other links. */
+        boolean isOfALink() {
+            return switch (kind) {
+                case LOOPBACK, HEARTBEATS_FAIL, LOG_FAILS -> true;
+                case UNHEARD_OWNER, NO_DC, LOG_STANDS, UNHEARD, LAGS, CATCHES_UP -> false;
+            };
+        }
+    }
 
     /** @param due the index that every member should have applied by now */
     List<Sign> signs(long due) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.JsonAt;
@@ -30,7 +31,6 @@ import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Story;
 import org.quorate.status.Assessment;
 import org.quorate.status.Assessment.Level;
 import org.quorate.status.ClusterStatus;
@@ -54,8 +54,13 @@ class LapsesTest {
     private final List<String> alerts = new ArrayList<>();
     private Instant now = Instant.EPOCH;
     private boolean hasDc = true;
-    private LapseTally tally = LapseTally.startedAt(Instant.EPOCH).after(look());
+    private LapseTally tally = LapseTally.startedAt(Instant.EPOCH);
     private LapseAlarm alarm = LapseAlarm.NONE;
+
+    @BeforeEach
+    void theDaemonHasRunForAWhile() {
+        after(5);
+    }
 
     private Look look() {
         return new Look(N1, control.state(), control.view().quorum().isQuorate(), hasDc,
@@ -76,6 +81,14 @@ class LapsesTest {
             alarm = alarm.after(status());
         }
         return Assessment.of(status());
+    }
+
+    private void blackout(int looks) {
+        var usual = look();
+        var cutOff = new Look(N1, usual.state(), false, false, usual.heard(), usual.reach(), usual.at());
+        for (int look = 0; look < looks; look++) {
+            tally = tally.after(cutOff);
+        }
     }
 
     private void link(Passage heartbeats, Passage log) {
@@ -120,17 +133,43 @@ class LapsesTest {
     @Test
     void aQuorumThatReturnsWithoutADcIsNotHealthy() {
         hasDc = false;
-        var usual = look();
-        var cutOff = new Look(N1, usual.state(), false, false, usual.heard(), usual.reach(), usual.at());
-        for (int look = 0; look < 8; look++) {
-            tally = tally.after(cutOff);
-        }
+        blackout(8);
 
         assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(3).level()).isEqualTo(Level.DEGRADED);
         hasDc = true;
         assertThat(after(0).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatLagsAfterABlackoutIsNotHealthyWhileItsLagIsStillShort() {
+        blackout(6);
+        applied.put(N1, 8L);
+
+        assertThat(after(3).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(2).level()).isEqualTo(Level.DEGRADED);
+        assertThat(after(1).problems()).containsExactly("node n2 lags behind the log");
+    }
+
+    @Test
+    void aLogThatStandsSoonAfterAShortBlackoutCountsTheBlackoutToo() {
+        blackout(2);
+        after(2);
+        control.logWaited = Duration.ofSeconds(2);
+
+        assertThat(after(1).level()).isEqualTo(Level.OK);
+        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void anElectionLongAfterABlackoutRaisesNoAlarm() {
+        blackout(6);
+        after(4);
+        hasDc = false;
+
+        assertThat(after(3).level()).isEqualTo(Level.OK);
     }
 
     @Test
@@ -238,42 +277,6 @@ class LapsesTest {
     }
 
     @Test
-    void aPairWithoutQuorumIsCriticalOnlyWhenItsRestartIsLate() {
-        control.change(state -> state.with(N2, Objects.requireNonNull(state.nodes().get(N2))
-                .withPresence(NodeStatus.Presence.RESTARTING, Instant.EPOCH, 1)));
-        control.loseQuorum();
-
-        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(59))))
-                .isEqualTo(new Assessment(Level.DEGRADED,
-                        List.of("no quorum while a daemon starts", "node n2 restarts its daemon")));
-        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))).level())
-                .isEqualTo(Level.CRITICAL);
-    }
-
-    @Test
-    void aRestartedDaemonThatHasNotReadItsLogYetIsNotCritical() {
-        control.loseQuorum();
-        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.CRITICAL);
-
-        control.note(Assessment.RESTARTED);
-
-        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.DEGRADED);
-        assertThat(Assessment.awaitsDaemon(status())).isTrue();
-    }
-
-    @Test
-    void anAddressIsNotHealthyWhileANodeThatHasReturnedMayHaveItToo() {
-        var story = Story.withGraces(2);
-        story.delete("db");
-        story.configure(Story.primitive("vip", "exclusivity", "at-least-one")).started("n1", 1, "vip");
-        story.apply(Story.joined("n2", 2, Story.UPGRADED));
-        story.adopt(Story.fresh(Story.probe("n2", 2, "vip")));
-        control.change(_ -> story.state());
-
-        assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
-    }
-
-    @Test
     void aLinkThatCarriesNothingIsShownAtOnceButAlertedOnlyAfterTheRestarts() {
         control.change(state -> state.with(N1, Objects.requireNonNull(state.nodes().get(N1))
                 .withPresence(NodeStatus.Presence.MEMBER, now, 1)));
@@ -286,12 +289,5 @@ class LapsesTest {
         now = now.plusSeconds(5);
         after(1);
         assertThat(alerts).singleElement().asString().startsWith("1 link 1 from n1 to n2");
-    }
-
-    @Test
-    void theQuorumThatTheStatusShowsEndsTheNoteOfARestart() {
-        control.note(Assessment.RESTARTED);
-
-        assertThat(Assessment.of(status()).level()).isEqualTo(Level.OK);
     }
 }

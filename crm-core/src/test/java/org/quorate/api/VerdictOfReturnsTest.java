@@ -1,0 +1,71 @@
+package org.quorate.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.api.FakeControl.N2;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.quorate.api.status.StatusMaking;
+import org.quorate.codec.JsonAt;
+import org.quorate.codec.StatusJson;
+import org.quorate.state.NodeStatus;
+import org.quorate.state.Story;
+import org.quorate.status.Assessment;
+import org.quorate.status.Assessment.Level;
+import org.quorate.status.ClusterStatus;
+
+/** What n1 says while a daemon restarts or a node returns. */
+class VerdictOfReturnsTest {
+
+    private final FakeControl control = new FakeControl();
+
+    /** As a shell gets it. */
+    private ClusterStatus status() {
+        return StatusJson.status(JsonAt.root(StatusJson.json(StatusMaking.of(control, Instant.EPOCH))));
+    }
+
+    @Test
+    void aPairWithoutQuorumIsCriticalOnlyWhenItsRestartIsLate() {
+        control.change(state -> state.with(N2, Objects.requireNonNull(state.nodes().get(N2))
+                .withPresence(NodeStatus.Presence.RESTARTING, Instant.EPOCH, 1)));
+        control.loseQuorum();
+
+        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(59))))
+                .isEqualTo(new Assessment(Level.DEGRADED,
+                        List.of("no quorum while a daemon starts", "node n2 restarts its daemon")));
+        assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))).level())
+                .isEqualTo(Level.CRITICAL);
+    }
+
+    @Test
+    void aRestartedDaemonThatHasNotReadItsLogYetIsNotCritical() {
+        control.loseQuorum();
+        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.CRITICAL);
+
+        control.note(Assessment.RESTARTED);
+
+        assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.DEGRADED);
+        assertThat(Assessment.awaitsDaemon(status())).isTrue();
+    }
+
+    @Test
+    void theQuorumThatTheStatusShowsEndsTheNoteOfARestart() {
+        control.note(Assessment.RESTARTED);
+
+        assertThat(Assessment.of(status()).level()).isEqualTo(Level.OK);
+    }
+
+    @Test
+    void anAddressIsNotHealthyWhileANodeThatHasReturnedMayHaveItToo() {
+        var story = Story.withGraces(2);
+        story.delete("db");
+        story.configure(Story.primitive("vip", "exclusivity", "at-least-one")).started("n1", 1, "vip");
+        story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        story.adopt(Story.fresh(Story.probe("n2", 2, "vip")));
+        control.change(_ -> story.state());
+
+        assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
+    }
+}
