@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import org.quorate.api.routes.AttributeChange;
@@ -43,6 +45,8 @@ public final class NoticeKeeper implements AutoCloseable {
     private volatile boolean isClosed;
 
     private Optional<List<Notice>> notices = Optional.empty();
+    /** The ids of the present notices whose approval has failed. Each is logged once. */
+    private final Set<String> unapproved = new HashSet<>();
     private long readAt = System.nanoTime();
     private int failures;
     private String fault = "";
@@ -73,6 +77,7 @@ public final class NoticeKeeper implements AutoCloseable {
                             EnumWords.word(notice.kind()),
                             Printable.line(notice.id()), notice.hasBegun()));
             notices = Optional.of(found);
+            unapproved.retainAll(found.stream().map(Notice::id).toList());
             readAt = System.nanoTime();
             failures = 0;
             fault = "";
@@ -116,12 +121,15 @@ public final class NoticeKeeper implements AutoCloseable {
         var _ = membership.log().submit(CommandCodec.encode(command), SUBMIT_LIMIT);
     }
 
-    private static void approve(AzureNotices azure, Notice notice) {
+    private void approve(AzureNotices azure, Notice notice) {
         try {
             azure.approve(notice);
             LOG.info("this node is ready, and has approved id={}", Printable.line(notice.id()));
         } catch (IOException e) {
-            LOG.warn("not approved id={}: {}", Printable.line(notice.id()), e.getMessage());
+            if (unapproved.add(notice.id())) {
+                LOG.warn("not approved id={}, trying again each second: {}", Printable.line(notice.id()),
+                        e.getMessage());
+            }
         }
     }
 
