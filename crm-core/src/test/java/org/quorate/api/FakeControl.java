@@ -26,6 +26,7 @@ import org.quorate.agent.AgentCatalog;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.Objection;
 import org.quorate.agent.Vault;
+import org.quorate.agent.WitnessSettings;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterHistory;
 import org.quorate.api.control.DecisionView;
@@ -42,6 +43,7 @@ import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Vitals;
 import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
+import org.quorate.model.WitnessAgents;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
@@ -197,8 +199,10 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public List<Voter> votersAtSetUp() {
-        return List.of(voter("n1", 1), voter("n2", 2), voter("n3", 3));
+        return atSetUp;
     }
+
+    public List<Voter> atSetUp = List.of(voter("n1", 1), voter("n2", 2), voter("n3", 3));
 
     private static Voter voter(String name, int last) {
         return new Voter(new NodeName(name), NodeStatus.Kind.NODE, 1, "10.0.0." + last + ":7480",
@@ -231,6 +235,9 @@ public final class FakeControl implements ClusterControl {
 
             @Override
             public Lookup metadata(AgentName name) {
+                if (name.equals(WitnessAgents.OWN)) {
+                    return new Lookup.Found(WitnessSettings.metadata(name));
+                }
                 var actions = name.equals(STATEFUL) ? List.of(PROMOTE) : List.<AgentMetadata.Action>of();
                 return agents().contains(name)
                         ? new Lookup.Found(
@@ -316,8 +323,11 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls) {
-        return CompletableFuture.completedFuture(Optional.of(List.of()));
+        return CompletableFuture.completedFuture(objections);
     }
+
+    /** What a node says to an inquiry; empty if it does not answer. */
+    public Optional<List<Objection>> objections = Optional.of(List.of());
 
     @Override
     public Invitations invitations() {

@@ -145,8 +145,7 @@ final class RoundRun {
         var limit = HealingJudge.limit(round);
         var wrong = await(limit, this::unsettled);
         if (wrong.isEmpty()) {
-            // A new cluster refuses that until it has committed that it is a pair.
-            wrong = await(limit, cluster::addWitness);
+            wrong = cluster.addWitness();
         }
         if (wrong.isEmpty()) {
             var said = cluster.type(cluster.lab().node("n2"), limit,

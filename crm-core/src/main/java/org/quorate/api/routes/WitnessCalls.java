@@ -33,6 +33,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Witnesses;
 
@@ -74,6 +75,7 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
     /** It can be repeated, after an interruption or with other credentials. */
     Reply add(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "parameters", "force");
+        new Watch(control).until(call, () -> !isForming(control.state()), SETTLING);
         var state = control.state();
         if (state.keys().holds(Call.key(body))) {
             return show();
@@ -100,6 +102,11 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
         new Watch(control).until(call, () -> WitnessUse.troubles(control.state(), clock.instant()).isEmpty(),
                 SETTLING);
         return show();
+    }
+
+    /** Whether a new cluster is about to turn on graces or the rules of a pair, which it does unasked. */
+    private boolean isForming(ClusterState state) {
+        return Graces.areDue(state) || Pairs.areDue(state, control.votersAtSetUp());
     }
 
     Reply remove(Call call) throws InterruptedException {
