@@ -29,7 +29,7 @@ import org.quorate.faults.ProgressPrinter;
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @ParameterizedClass
-@CsvSource({"n1 n2, external/sbd", "n1 n2 n3, fence_sbd params devices=/dev/ubda"})
+@CsvSource({"n1 n2, external/sbd", "n1 n2 n3, fence_sbd params devices=/dev/nbd0"})
 class SbdMovingTrial {
 
     private static final Duration STEP = Duration.ofMinutes(5);
@@ -117,7 +117,7 @@ class SbdMovingTrial {
         assertThat(second.isAlive()).isFalse();
         assertThat(((MachineNode) second).kernelLog())
                 .anyMatch(line -> line.contains(ClusterUnderTest.RESET));
-        assertThat(type(first, "sbd -d /dev/ubda list")).containsPattern("n2\\s+reset\\s+n[13]");
+        assertThat(type(first, "sbd -d /dev/nbd0 list")).containsPattern("n2\\s+reset\\s+n[13]");
     }
 
     /** In a pair the priority makes n1 win a duel, although n2 has the data. */

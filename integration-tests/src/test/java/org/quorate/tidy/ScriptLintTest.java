@@ -15,6 +15,7 @@ class ScriptLintTest {
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
             "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
+            "perlcritic --quiet crmsh/src/main/resources/org/quorate/crmsh/lab/shared-disk.pl",
             "flake8 --max-line-length 110 integration-tests/src/test/resources/org/quorate/clouds",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})

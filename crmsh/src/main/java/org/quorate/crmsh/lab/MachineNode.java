@@ -22,7 +22,7 @@ public final class MachineNode extends PluggedNode {
             "-XX:AOTMode=off -XX:-BytecodeVerificationRemote");
 
     /** A small disk that all machines of a lab share. */
-    public static final String SHARED_DISK = "/dev/ubda";
+    public static final String SHARED_DISK = "/dev/nbd0";
     private static final Duration BOOT = Duration.ofSeconds(90);
     private static final Duration POWER_OFF = Duration.ofSeconds(10);
 

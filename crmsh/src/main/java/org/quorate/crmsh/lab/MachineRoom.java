@@ -18,6 +18,8 @@ final class MachineRoom {
     /** The folder of command files inside a machine. */
     static final Path CALLS = Path.of("/run/calls");
     private static final Path ROOM = Path.of("/run/machines");
+    /** The folder of the shared disk. No machine has that name. */
+    private static final String SHARED = ".shared";
     private static final Duration LIMIT = Duration.ofSeconds(30);
     private static final long BLOCK_DEVICE_BYTES = 256L << 20;
     private static final int SHARED_DISK_BYTES = 4 << 20;
@@ -40,10 +42,10 @@ final class MachineRoom {
             Files.writeString(here.resolve(script), BundledScript.of(Lab.class, script));
         }
         here.resolve("machine-init.sh").toFile().setExecutable(true);
-        Files.write(here.resolve("shared.img"), new byte[SHARED_DISK_BYTES]);
+        Files.write(Files.createDirectory(here.resolve(SHARED)).resolve("disk"), new byte[SHARED_DISK_BYTES]);
         for (var name : machines) {
             var calls = Files.createDirectories(here.resolve(name).resolve("calls"));
-            for (var script : List.of("begin.sh", "systemd.sh", "console.pl")) {
+            for (var script : List.of("begin.sh", "systemd.sh", "console.pl", "shared-disk.pl")) {
                 Files.writeString(calls.resolve(script), BundledScript.of(Lab.class, script));
             }
             try (var device = new RandomAccessFile(calls.resolve("block").toFile(), "rw")) {
@@ -131,12 +133,10 @@ final class MachineRoom {
                 "ro", "init=" + ROOM.resolve("machine-init.sh"), "con=null", "con0=fd:0,fd:1",
                 "vec0:transport=raw,ifname=" + plug(place.name()) + ",depth=128,gro=1,mac=02:00:00:00:77:0"
                         + place.number(),
-                // A loop device would read the machine's own cache of the file.
-                "ubd0cd=" + ROOM.resolve("shared.img"),
                 // A reboot powers the machine off, so that the lab's user decides when it returns.
                 "noreboot", "panic=-1", "loglevel=7",
                 "lab_name=" + place.name(), "lab_number=" + place.number(), "lab_disk=" + place.disk(),
-                "lab_calls=" + own.resolve("calls"),
+                "lab_calls=" + own.resolve("calls"), "lab_shared=" + ROOM.resolve(SHARED),
                 "lab_init=" + init.name().toLowerCase(Locale.ROOT)));
         return words;
     }

@@ -7,9 +7,12 @@ if [ ! -r /etc/shadow ]; then
     rm -f /etc/shadow
     (umask 077 && sed 's/^\([^:]*\):.*/\1:*:19000:0:99999:7:::/' /etc/passwd >/etc/shadow)
 fi
-# Avoid User Mode Linux's own block device: it sometimes loses a reply, and the caller hangs.
+# Avoid User Mode Linux's own block device: under network load it stops taking replies, and all callers hang.
 modprobe loop
 losetup /dev/loop0 /run/calls/block
+modprobe nbd nbds_max=1 max_part=0
+# A real disk does not wait for the machine's processor.
+chrt --fifo 99 perl /run/calls/shared-disk.pl /run/shared/disk /dev/nbd0 </dev/null
 modprobe ipv6
 ip -batch - <<END
 link set lo up

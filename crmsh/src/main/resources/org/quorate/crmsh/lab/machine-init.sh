@@ -2,8 +2,8 @@
 # The first PID 1 of a virtual machine. It builds the root file system from the host's read-only root and an
 # overlay in memory. The machine therefore has all the host's programs. Everything written outside /run/disk
 # is lost at power-off, unless that has an image root.img for the overlay.
-# The kernel command line sets lab_name, lab_number, lab_disk and lab_calls (two host folders), and lab_init
-# (the final PID 1).
+# The kernel command line sets lab_name, lab_number, lab_disk, lab_calls and lab_shared (three host folders), and
+# lab_init (the final PID 1).
 # shellcheck disable=SC2154
 set -e
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LANG=C.UTF-8
@@ -37,8 +37,9 @@ mkdir -p dev/pts dev/shm
 mount -t devpts devpts dev/pts
 mount -t tmpfs shm dev/shm
 mount -t tmpfs -o mode=755 run run
-mkdir -p run/lock run/disk run/calls
+mkdir -p run/lock run/disk run/calls run/shared
 mount -t hostfs -o "$lab_disk" disk run/disk
 mount -t hostfs -o "$lab_calls" calls run/calls
+mount -t hostfs -o "$lab_shared" shared run/shared
 pivot_root . mnt
 exec chroot . /bin/sh /run/calls/begin.sh
