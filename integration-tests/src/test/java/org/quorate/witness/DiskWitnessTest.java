@@ -94,6 +94,15 @@ class DiskWitnessTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 5, 6})
+    void anAdditionThatWasKilledCanBeRepeated(int steps) throws IOException {
+        var disk = on(disk(512));
+        assertThat(pair.addUntilKilled(disk, steps)).contains("killed");
+
+        assertThat(pair.add(disk)).isEmpty();
+    }
+
     @Test
     void aFileSystemIsDestroyedOnlyByForce() throws IOException {
         var disk = disk(512);

@@ -121,6 +121,17 @@ class ObjectWitnessTest {
 
     @ParameterizedTest
     @EnumSource
+    void anAdditionThatWasKilledCanBeRepeated(ObjectServer kind) {
+        for (int steps = 2; steps <= 6; steps++) {
+            var witness = witness(kind, Map.of());
+            assertThat(pair.addUntilKilled(witness, steps)).contains("killed");
+
+            assertThat(pair.add(witness)).as("after %d steps", steps).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void onlyTheFirstOfTwoVerdictsLands(ObjectServer kind) throws IOException {
         var witness = witness(kind, Map.of());
         assertThat(pair.add(witness)).isEmpty();

@@ -3,7 +3,9 @@ package org.quorate.witness;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.Vault;
 import org.quorate.agent.WitnessProbe;
@@ -33,13 +35,26 @@ record TwoSigners(String cluster, Path etc) {
      * nothing.
      */
     String add(FenceDevice onFirst, FenceDevice onSecond, boolean isForced) {
+        return add(onFirst, onSecond, isForced, Integer.MAX_VALUE);
+    }
+
+    /** Both daemons die after that many of the nodes' steps, so nothing is taken back. */
+    String addUntilKilled(FenceDevice device, int steps) {
+        return add(device, device, false, steps);
+    }
+
+    private String add(FenceDevice onFirst, FenceDevice onSecond, boolean isForced, int steps) {
+        var taken = new AtomicInteger();
         var first = new WitnessProbes(of(N1));
         var second = new WitnessProbes(of(N2));
         var boots = new TreeMap<>(Map.of("n1", "boot of n1", "n2", "boot of n2"));
         return new WitnessProbe("id", WitnessProbe.Step.INSPECT, onFirst, boots, isForced)
-                .takeAll((node, probe) -> node.equals(N1)
-                        ? first.take(probe)
-                        : second.take(new WitnessProbe(probe.id(), probe.step(), onSecond, boots, isForced)))
+                .takeAll((node, probe) -> taken.incrementAndGet() > steps
+                        ? Optional.of("killed")
+                        : node.equals(N1)
+                                ? first.take(probe)
+                                : second.take(new WitnessProbe(probe.id(), probe.step(), onSecond, boots,
+                                        isForced)))
                 .orElse("");
     }
 

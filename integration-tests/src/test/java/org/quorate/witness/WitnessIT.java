@@ -45,6 +45,7 @@ class WitnessIT {
         watchdogs = new FileWatchdogs(test);
         first = test.node("n1");
         test.cluster().addSetting(first, FileWatchdogs.SETTING);
+        test.cluster().addSetting(first, "metrics = 127.0.0.1:7485");
         test.prepareWith(FileWatchdogs::boot);
         test.begin();
         plugDisk();
@@ -82,6 +83,10 @@ class WitnessIT {
         assertThat(Long.parseLong(deadline))
                 .isGreaterThan(askedMs + Command.NodeRestarting.WINDOW.toMillis());
         test.mend();
+    }
+
+    private String metrics() throws IOException {
+        return first.exec("curl", "--silent", "--noproxy", "*", "http://127.0.0.1:7485/metrics").text();
     }
 
     private Instant awaitData(LabNode node) throws IOException {
@@ -126,6 +131,9 @@ class WitnessIT {
                 () -> test.cluster().crm(first, "status").text().contains("witness is degraded"));
         assertThat(test.cluster().crm(first, "cluster", "health").text()).contains("No such file",
                 "NOT healthy");
+        test.await("the metrics warn", LIMIT,
+                () -> metrics().contains("quorate_witness_reachable{member=\"n1\"} 0"));
+        assertThat(metrics()).contains("quorate_witness_submitted{member=\"n1\"} 1");
 
         test.cluster().daemon(owner).signal("KILL");
         test.mend();
