@@ -3,19 +3,14 @@ package org.quorate.daemon.witness;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.Vault;
 import org.quorate.agent.WitnessSettings;
-import org.quorate.codec.CodecException;
-import org.quorate.codec.SavedFile;
+import org.quorate.codec.EnvironmentFile;
 import org.quorate.daemon.requests.CloudCalls;
 import org.quorate.daemon.witness.WitnessStore.Signer;
 import org.quorate.model.Secrets;
@@ -27,9 +22,6 @@ import org.quorate.model.Secrets;
  * @param etc the folder below which SBD has its settings
  */
 public record WitnessStores(Signer signer, Vault vault, Path script, Path etc) {
-
-    private static final Pattern SBD_DEVICE = Pattern
-            .compile("(?m)^\\s*+(?:export\\s++)?SBD_DEVICE=(?:\"([^\"]*+)\"|'([^']*+)'|(\\S*+))");
 
     public WitnessStore open(FenceDevice configured) throws IOException {
         var device = completed(configured);
@@ -78,11 +70,8 @@ public record WitnessStores(Signer signer, Vault vault, Path script, Path etc) {
     private String disksOfSbd() throws IOException {
         var disks = "";
         for (var file : List.of(etc.resolve("sysconfig/sbd"), etc.resolve("default/sbd"))) {
-            if (disks.isEmpty() && Files.exists(file)) {
-                for (var line = SBD_DEVICE.matcher(text(file)); line.find();) {
-                    disks = Stream.of(line.group(1), line.group(2), line.group(3)).filter(Objects::nonNull)
-                            .findFirst().orElse("").strip();
-                }
+            if (disks.isEmpty()) {
+                disks = EnvironmentFile.read(file).getOrDefault("SBD_DEVICE", "").strip();
             }
         }
         if (disks.isEmpty()) {
@@ -90,13 +79,5 @@ public record WitnessStores(Signer signer, Vault vault, Path script, Path etc) {
                     + "/etc/default/sbd; set the parameter sbd_device");
         }
         return disks;
-    }
-
-    private static String text(Path file) throws IOException {
-        try (var in = Files.newInputStream(file)) {
-            return String.join("\n", SavedFile.read(in).settings());
-        } catch (CodecException e) {
-            throw new IOException(file + ": " + e.getMessage(), e);
-        }
     }
 }

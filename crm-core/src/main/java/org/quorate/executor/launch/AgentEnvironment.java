@@ -1,19 +1,27 @@
 package org.quorate.executor.launch;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
+import org.quorate.codec.EnvironmentFile;
 import org.quorate.executor.folders.AgentOutput;
 import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.tracking.ResourceCgroups;
 import org.quorate.executor.tracking.ResourceTraces;
 import org.quorate.model.AgentName;
+import org.slf4j.LoggerFactory;
 
 /**
- * The complete environment of an agent: OCF 1.1 section 3, plus what Pacemaker's executor adds. Nothing is
- * inherited from the daemon. HA_LOGFACILITY is unset, so agents log to stderr instead of forking a logger for
- * each message.
+ * The complete environment of an agent: OCF 1.1 section 3, plus what Pacemaker's executor adds, and the
+ * variables of {@code /etc/default/quorate}. Nothing is inherited from the daemon, so it does not matter who
+ * has started that. HA_LOGFACILITY is unset, so agents log to stderr instead of forking a logger for each
+ * message.
  */
 public final class AgentEnvironment {
 
@@ -31,7 +39,11 @@ public final class AgentEnvironment {
     private static final String FEATURE_SET = "3.19.0";
     public static final String SYSTEM_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
+    /** The operator's file cannot set these. They are for the daemon, or tell an agent what it works on. */
+    private static final Pattern RESERVED = Pattern.compile("(QUORATE|OCF_RESKEY|OCF_RESOURCE|CRM_alert)_.*");
+
     private final ExecutorSettings settings;
+    private final Map<String, String> site;
 
     private final ResourceCgroups cgroups;
     private final Map<String, String> common;
@@ -40,8 +52,24 @@ public final class AgentEnvironment {
         this.settings = settings;
         this.cgroups = cgroups;
         var helpers = settings.folders().helpers().toString();
-        common = Map.of("LC_ALL", "C", "PATH", helpers + ":" + SYSTEM_PATH, "HA_SBIN_DIR", helpers, NODE_MARK,
-                settings.nodeToken(), "QUORATE_RUN", settings.folders().run().toString());
+        site = site(settings.folders().etc().resolve("default/quorate"));
+        var path = Stream.of(helpers, site.getOrDefault("PATH", ""), SYSTEM_PATH)
+                .filter(part -> !part.isEmpty()).collect(Collectors.joining(":"));
+        common = Map.of("LC_ALL", "C", "PATH", path, "HA_SBIN_DIR", helpers, NODE_MARK, settings.nodeToken(),
+                "QUORATE_RUN", settings.folders().run().toString());
+    }
+
+    /** A faulty file must not keep a daemon from stopping its resources. */
+    private static Map<String, String> site(Path file) {
+        try {
+            var variables = EnvironmentFile.read(file);
+            variables.keySet().removeIf(RESERVED.asMatchPredicate());
+            return variables;
+        } catch (IOException e) {
+            LoggerFactory.getLogger(AgentEnvironment.class).warn("agents get no variables of {}: {}", file,
+                    e.getMessage());
+            return Map.of();
+        }
     }
 
     Map<String, String> of(AgentCall call) {
@@ -65,7 +93,15 @@ public final class AgentEnvironment {
 
     /** The environment for runs without a resource, such as meta-data calls and fence agents. */
     Map<String, String> common() {
-        return new HashMap<>(common);
+        return with(Map.of());
+    }
+
+    /** The same with more variables. They replace the operator's, but not ours. */
+    Map<String, String> with(Map<String, String> variables) {
+        var all = new HashMap<>(site);
+        all.putAll(variables);
+        all.putAll(common);
+        return all;
     }
 
     void ocf(Map<String, String> environment, String instance, AgentName agent) {

@@ -141,9 +141,8 @@ public final class AgentLauncher {
     /** Runs a command with additional environment variables. */
     public Ended command(List<String> command, Map<String, String> variables, Duration timeout,
             AgentRun run) {
-        var all = new TreeMap<>(variables);
-        all.putAll(environment.common());
-        return launch(new AgentProcess.Spawn(command, all, ""), timeout, run, AgentOutput.KEPT);
+        return launch(new AgentProcess.Spawn(command, environment.with(variables), ""), timeout, run,
+                AgentOutput.KEPT);
     }
 
     /** The result of a run. */
