@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.quorate.model.text.Printable;
 
 /**
  * A received request with its complete body.
@@ -40,6 +41,10 @@ record HttpRequest(String method, String path, TreeMap<String, List<String>> que
     }
 
     private static String decoded(String text) {
-        return URLDecoder.decode(text, StandardCharsets.UTF_8);
+        var decoded = URLDecoder.decode(text, StandardCharsets.UTF_8);
+        if (Printable.hasLostBytes(decoded)) {
+            throw new IllegalArgumentException("an escape is not UTF-8");
+        }
+        return decoded;
     }
 }

@@ -3,6 +3,9 @@ package org.quorate.model.text;
 /** Escapes control characters in text from agents and users, so that it is safe to show on a terminal. */
 public final class Printable {
 
+    /** What a decoder puts in place of bytes that are not in its encoding. */
+    public static final char UNDECODABLE = '\ufffd';
+
     private static final char FIRST_OF_C1 = 0x80;
     private static final char LAST_OF_C1 = 0x9f;
 
@@ -54,5 +57,10 @@ public final class Printable {
             }
         }
         return shown.toString();
+    }
+
+    /** Whether a decoder has lost some of the text. Different inputs then look the same. */
+    public static boolean hasLostBytes(String decoded) {
+        return decoded.indexOf(UNDECODABLE) >= 0;
     }
 }

@@ -41,6 +41,7 @@ public record BackupFile(String cluster, Instant at, Configuration configuration
     public static final int MOST_BYTES = 256 << 20;
 
     private static final String MAGIC = "quorate backup ";
+    private static final String GZIP = "\u001f\u008b";
     private static final int FORMAT = 1;
     private static final Pattern HEAD = Pattern.compile(MAGIC + "(\\d{1,6})\n");
     private static final int LONGEST_HEAD = 32;
@@ -83,11 +84,10 @@ public record BackupFile(String cluster, Instant at, Configuration configuration
 
     /** Checks what can be checked without the passphrase, and returns the length of the head. */
     public static int check(byte[] file) throws Unusable {
-        var head = HEAD.matcher(
-                new String(file, 0, Math.min(file.length, LONGEST_HEAD), StandardCharsets.ISO_8859_1));
+        var start = new String(file, 0, Math.min(file.length, LONGEST_HEAD), StandardCharsets.ISO_8859_1);
+        var head = HEAD.matcher(start);
         if (!head.lookingAt()) {
-            throw new Unusable("is not a file of crm cluster backup; for a saved configuration: crm "
-                    + "configure load");
+            throw new Unusable(whatElse(start));
         }
         if (Integer.parseInt(head.group(1)) != FORMAT) {
             throw new Unusable("has format " + head.group(1) + ", and this version reads " + FORMAT
@@ -99,6 +99,15 @@ public record BackupFile(String cluster, Instant at, Configuration configuration
             throw new Unusable("is damaged or cut short; use another copy");
         }
         return length;
+    }
+
+    private static String whatElse(String start) {
+        if (start.startsWith(GZIP)) {
+            return "is packed with gzip; unpack it first";
+        }
+        return start.contains(MAGIC)
+                ? "was copied or saved as text, which has damaged it; copy it again as a binary file"
+                : "is not a file of crm cluster backup; for a saved configuration: crm configure load";
     }
 
     public static BackupFile decrypted(byte[] file, String passphrase) throws Unusable {

@@ -8,10 +8,14 @@ public record Remote(HostPort address, String token) {
     private static final int USUAL_PORT = 7484;
 
     /** Throws IllegalArgumentException with a message for the user. */
-    public static Remote of(String host, String token) {
+    public static Remote of(String host, String written) {
+        // A byte order mark comes with a file.
+        var token = written.replace("\uFEFF", "");
         if (!token.strip().matches("qt_[0-9a-f]{32}\\.[0-9a-f]{32}")) {
             throw new IllegalArgumentException(
-                    "--host needs a token in QUORATE_TOKEN" + (token.isBlank() ? "" : ", and that is none")
+                    "--host needs a token in QUORATE_TOKEN" + (token.isBlank()
+                            ? ""
+                            : ", and that is none: it has qt_, 32 hexadecimal digits, a dot and 32 more")
                             + "; make one on a node: crm access grant NAME read");
         }
         return new Remote(host.matches("(\\[.*]|[^:]*):\\d+")

@@ -17,6 +17,7 @@ import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.language.Lexer;
 import org.quorate.language.Token;
+import org.quorate.model.text.Printable;
 
 /**
  * Interprets command lines: resolves the level and the command, runs the command and prints any error. A
@@ -103,6 +104,10 @@ public final class Shell {
 
     /** Runs every line of a text, continuing after errors. */
     public ExitStatus runAll(String text) {
+        if (Printable.hasLostBytes(text)) {
+            session.screen().errorLine("error: that line " + Session.NOT_UTF_8);
+            return ExitStatus.USAGE;
+        }
         return runEach(text, this::run);
     }
 

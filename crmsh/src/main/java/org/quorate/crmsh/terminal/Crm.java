@@ -9,6 +9,7 @@ import org.quorate.crmsh.commands.session.ExitStatus;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.language.Lexer;
 import org.quorate.model.Release;
+import org.quorate.model.text.Printable;
 
 /**
  * The operator's shell, {@code crm}: one command given as arguments, a file or standard input of commands, or
@@ -16,9 +17,6 @@ import org.quorate.model.Release;
  * fast.
  */
 public final class Crm {
-
-    /** The replacement character for undecodable bytes. */
-    private static final char UNDECODABLE = '\ufffd';
 
     private Crm() {}
 
@@ -39,9 +37,9 @@ public final class Crm {
     }
 
     private static ExitStatus run(List<String> arguments, PlainScreen screen) throws IOException {
-        var lost = arguments.stream().filter(argument -> argument.indexOf(UNDECODABLE) >= 0).findFirst();
+        var lost = arguments.stream().filter(Printable::hasLostBytes).findFirst();
         if (lost.isPresent()) {
-            screen.errorLine("error: '" + lost.get().replace(UNDECODABLE, '?')
+            screen.errorLine("error: '" + lost.get().replace(Printable.UNDECODABLE, '?')
                     + "' holds characters that the locale lacks; set LC_ALL to an installed one that ends in "
                     + "UTF-8 (locale -a lists them)");
             return ExitStatus.USAGE;

@@ -1,14 +1,17 @@
 package org.quorate.crmsh.backup;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Configuration;
 
@@ -42,5 +45,17 @@ class BackupFileTest {
             assertThatThrownBy(() -> BackupFile.check(changed)).isInstanceOf(BackupFile.Unusable.class);
             assertThatThrownBy(() -> BackupFile.check(cut)).isInstanceOf(BackupFile.Unusable.class);
         }
+    }
+
+    @Test
+    void saysWhatHasHappenedToACopy() throws IOException {
+        var packed = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(packed)) {
+            out.write(FILE);
+        }
+        var asText = new String(FILE, ISO_8859_1).replace("\n", "\r\n").getBytes(ISO_8859_1);
+
+        assertThatThrownBy(() -> BackupFile.check(packed.toByteArray())).hasMessageContaining("gzip");
+        assertThatThrownBy(() -> BackupFile.check(asText)).hasMessageContaining("as text");
     }
 }

@@ -74,9 +74,22 @@ record BackupCommands(Session session) {
     }
 
     private String passphrase(String question) {
-        // A byte order mark comes with a file, and cannot be typed.
-        return session.screen().askSecret(question).map(typed -> typed.replace("\uFEFF", "")).orElseThrow(
-                () -> Refusal.usage("the passphrase is missing; type it, or give it on standard input"));
+        return session.askSecret(question).orElseThrow(BackupCommands::noPassphrase);
+    }
+
+    private static Refusal noPassphrase() {
+        return Refusal.usage("the passphrase is missing; type it, or give it on standard input");
+    }
+
+    /** Earlier releases have made backups under passphrases that they could not decode. */
+    private BackupFile decrypted(byte[] bytes) throws BackupFile.Unusable {
+        var passphrase = session.screen().askSecret("passphrase: ").orElseThrow(BackupCommands::noPassphrase);
+        var backup = BackupFile.decrypted(bytes, passphrase.replace("\uFEFF", ""));
+        if (Printable.hasLostBytes(passphrase)) {
+            session.warn(List.of(new Problem("the passphrase", "is not UTF-8, so many others open this file "
+                    + "too; make a new backup under another, and delete this one")));
+        }
+        return backup;
     }
 
     private String newPassphrase() {
@@ -129,7 +142,7 @@ record BackupCommands(Session session) {
         try {
             var bytes = read(Path.of(file));
             BackupFile.check(bytes);
-            return BackupFile.decrypted(bytes, passphrase("passphrase: "));
+            return decrypted(bytes);
         } catch (NoSuchFileException e) {
             throw Refusal.because(file + ": there is no such file");
         } catch (IOException | InvalidPathException e) {

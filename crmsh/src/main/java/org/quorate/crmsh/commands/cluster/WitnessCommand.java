@@ -106,7 +106,7 @@ record WitnessCommand(Session session) {
     /** No option takes a key, because it would appear in the process list and the history. */
     private String credential(String variable, String words) {
         return Optional.ofNullable(session.environment().get(variable))
-                .or(() -> session.screen().askSecret(words + ": ")).map(String::strip)
+                .or(() -> session.askSecret(words + ": ")).map(String::strip)
                 .filter(value -> !value.isEmpty())
                 .orElseThrow(() -> Refusal.usage(
                         "witness add: type the " + words + ", set " + variable + ", or use --identity"));

@@ -53,7 +53,7 @@ final class ResourceSecrets {
 
     /** A value typed here appears in neither the process list nor the history. */
     private String askValue(Arguments arguments) {
-        return session.screen().askSecret("value of " + arguments.text(2) + ": ")
+        return session.askSecret("value of " + arguments.text(2) + ": ")
                 .orElseThrow(() -> Refusal.usage("secret: the value is missing"));
     }
 

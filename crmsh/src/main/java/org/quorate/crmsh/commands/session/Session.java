@@ -27,6 +27,10 @@ import org.quorate.status.ClusterStatus;
 /** The context that all commands share: the screen, the options and the daemon. Not thread-safe. */
 public final class Session implements AutoCloseable {
 
+    /** The rest of a sentence on typed or piped text that cannot be decoded. */
+    public static final String NOT_UTF_8 = "is not UTF-8; set the terminal to UTF-8, or convert a file: "
+            + "iconv -f WINDOWS-1252 -t UTF-8 FILE";
+
     private final Screen screen;
     private ShellOptions options;
     private final Map<String, String> environment;
@@ -214,6 +218,16 @@ public final class Session implements AutoCloseable {
         if (options.has(ShellOptions.Flag.WAIT) && newFailures.isEmpty()) {
             newFailures = Optional.of(NewFailures.beginning(this));
         }
+    }
+
+    /** Asks for a value without showing it, or reads a line of standard input. Empty at the input's end. */
+    public Optional<String> askSecret(String question) {
+        var typed = screen.askSecret(question);
+        if (typed.filter(Printable::hasLostBytes).isPresent()) {
+            throw Refusal.usage("that input " + NOT_UTF_8);
+        }
+        // A byte order mark comes with a file, and cannot be typed.
+        return typed.map(text -> text.replace("\uFEFF", ""));
     }
 
     /** Asks the user yes or no, unless a command-line option gives the answer. */
