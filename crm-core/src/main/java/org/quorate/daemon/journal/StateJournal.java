@@ -1,6 +1,8 @@
 package org.quorate.daemon.journal;
 
 import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,16 @@ final class StateJournal {
     /** Starts at the limit, so that each daemon process begins a new segment. */
     private int commands = COMMANDS_IN_SEGMENT;
     private String dc = "";
+    /** A report asks for many states in a row. The memory is given back when it is needed. */
+    private volatile SoftReference<Replay> last = new SoftReference<>(null);
+
+    /** @param frames what has led to the state. A secret that is sealed later changes them */
+    private record Replay(List<ByteBuffer> frames, PastState past) {
+
+        boolean begins(List<ByteBuffer> others) {
+            return frames.size() <= others.size() && frames.equals(others.subList(0, frames.size()));
+        }
+    }
 
     StateJournal(Journal journal) {
         this.journal = journal;
@@ -112,14 +124,12 @@ final class StateJournal {
      * Replays the frames. Empty if a command is not accepted again, because the resulting state never
      * existed.
      */
-    private static Optional<PastState> replayed(List<JournalFrame> frames) throws IOException {
-        PastState past;
-        try (var in = frames.getFirst().payload()) {
-            var snapshot = StateCodec.read(in);
-            past = new PastState(snapshot.state(), frames.getFirst().at(),
-                    JsonAt.root(snapshot.extras()).text("dc", ""));
-        }
-        for (var frame : frames.subList(1, frames.size())) {
+    private Optional<PastState> replayed(List<JournalFrame> frames) throws IOException {
+        var bytes = frames.stream().map(JournalFrame::bytes).toList();
+        var begun = Optional.ofNullable(last.get()).filter(replay -> replay.begins(bytes));
+        var past = begun.isPresent() ? begun.get().past() : checkpointed(frames.getFirst());
+        for (var frame : frames.subList(begun.map(replay -> replay.frames().size()).orElse(1),
+                frames.size())) {
             for (var line : frame.lines(1)) {
                 var applied = Apply.apply(past.state(), frame.number(), CommandCodec.command(line));
                 if (!(applied.outcome() instanceof Outcome.Accepted)) {
@@ -128,6 +138,14 @@ final class StateJournal {
                 past = new PastState(applied.state(), frame.at(), CommandCodec.notes(line).dc());
             }
         }
+        last = new SoftReference<>(new Replay(bytes, past));
         return Optional.of(past);
+    }
+
+    private static PastState checkpointed(JournalFrame frame) throws IOException {
+        try (var in = frame.payload()) {
+            var snapshot = StateCodec.read(in);
+            return new PastState(snapshot.state(), frame.at(), JsonAt.root(snapshot.extras()).text("dc", ""));
+        }
     }
 }

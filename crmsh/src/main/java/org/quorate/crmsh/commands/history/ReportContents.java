@@ -119,8 +119,10 @@ public final class ReportContents {
         if (options.has("-Q")) {
             return;
         }
+        // The oldest comes first, because the daemon goes on from the state that it has last replayed.
         events().reversed().stream().filter(event -> event.kind() == HistoryEvent.Kind.TRANSITION)
-                .limit(MOST_IN_FULL).forEach(event -> Stream.of("cib", "status", "graph", "node-states")
+                .limit(MOST_IN_FULL).toList().reversed()
+                .forEach(event -> Stream.of("cib", "status", "graph", "node-states")
                         .forEach(call -> ask("/v1/history/" + call + "?index=" + event.index(), "")));
         versions().stream().filter(each -> !each.objects().isEmpty() && !each.at().isBefore(options.from())
                 && !each.at().isAfter(options.until())).limit(MOST_IN_FULL)
