@@ -1,10 +1,10 @@
 package org.quorate.access;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -85,7 +85,7 @@ record Scope(List<String> writable, List<String> readOnly) {
         var is = after.children();
         boolean isSame = before.element().withChildren(List.of())
                 .equals(after.element().withChildren(List.of()))
-                && order(was, is).equals(order(is, was));
+                && order(before, after).equals(order(after, before));
         if (!isSame && !(before.isWritable() && after.isWritable())) {
             return Optional.of(before.text());
         }
@@ -99,10 +99,17 @@ record Scope(List<String> writable, List<String> readOnly) {
                 .flatMap(Optional::stream).findFirst();
     }
 
-    /** The order of a group's members matters, that of a set's values does not. */
-    private static List<String> order(SequencedMap<String, Found> children, Map<String, Found> others) {
-        return children.keySet().stream()
-                .filter(name -> others.containsKey(name) && !name.startsWith("nvpair ")).toList();
+    /**
+     * The order of resources matters, and that of sets of one kind. That of a set's values does not, nor
+     * whether the operations stand before the meta attributes.
+     */
+    private static List<String> order(Found parent, Found other) {
+        var others = other.children();
+        return parent.children().keySet().stream()
+                .filter(name -> others.containsKey(name) && !name.startsWith("nvpair "))
+                .sorted(Comparator.comparing(
+                        name -> parent.element().is("resources") ? "" : name.substring(0, name.indexOf(' '))))
+                .toList();
     }
 
     /** For an element that is added or removed. */

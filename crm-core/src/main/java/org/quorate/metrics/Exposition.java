@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.quorate.model.Score;
+import org.quorate.model.text.Printable;
 
 /** Writes metrics in Prometheus' text format, version 0.0.4. */
 final class Exposition {
@@ -65,7 +66,8 @@ final class Exposition {
     private static StringBuilder labels(StringBuilder line, String... labels) {
         for (int i = 0; i < labels.length; i += 2) {
             line.append(i == 0 ? '{' : ',').append(labels[i]).append("=\"")
-                    .append(labels[i + 1].replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n"))
+                    .append(Printable.text(labels[i + 1]).replace("\\", "\\\\").replace("\"", "\\\"")
+                            .replace("\n", "\\n"))
                     .append('"');
         }
         return line;

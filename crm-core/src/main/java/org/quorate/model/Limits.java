@@ -17,6 +17,9 @@ public final class Limits {
     public static final int ATTRIBUTES = 1_000_000;
     /** Characters kept of a commit message. */
     public static final int MESSAGE = 2_000;
+    /** Characters kept of the name of the program that commits. */
+    public static final int CLIENT = 200;
+
     /** Levels of parentheses in a rule. */
     public static final int NESTING = 32;
     /** Bytes of a file, unpacked: ten times the CIB of the largest clusters. */

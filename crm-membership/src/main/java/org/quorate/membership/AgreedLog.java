@@ -10,6 +10,9 @@ import java.util.concurrent.CompletionStage;
  */
 public interface AgreedLog extends AutoCloseable {
 
+    /** The most bytes of one command. */
+    int LONGEST_COMMAND = 1 << 20;
+
     /**
      * Submits a command of at most 1 MiB. A follower forwards it to the leader. The stage completes within
      * {@code limit}, in (0 s, 60 s], and never exceptionally. It may complete on a log thread, so callbacks

@@ -10,8 +10,12 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.membership.NodeName;
+import org.quorate.model.Limits;
 import org.quorate.model.text.Durations;
+import org.quorate.model.text.Printable;
 import org.quorate.model.text.Suggestion;
+import org.quorate.state.ConfigurationChange.Origin;
 
 /** A request from an authorised caller. */
 public record Call(Caller caller, HttpRequest request) {
@@ -76,6 +80,12 @@ public record Call(Caller caller, HttpRequest request) {
             throw new CodecException("is longer than " + LONGEST_KEY + " characters", "key");
         }
         return key.isEmpty() ? UUID.randomUUID().toString() : key;
+    }
+
+    /** Who makes a change, on which node, and with which program. */
+    public Origin origin(NodeName node, JsonAt body) {
+        return new Origin(caller.user(), node.value(),
+                Printable.line(Limits.shortened(body.text("client", ""), Limits.CLIENT)));
     }
 
     /** Reads a timeout from the body. */

@@ -15,7 +15,7 @@ public record Reply(int status, Json.Obj body) {
     public static final int NOT_FOUND = 404;
     public static final int WRONG_METHOD = 405;
     public static final int CONFLICT = 409;
-    static final int TOO_LARGE = 413;
+    public static final int TOO_LARGE = 413;
     public static final int INVALID = 422;
     public static final int FAULT = 500;
     public static final int UNAVAILABLE = 503;

@@ -11,6 +11,9 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterControl.Answer;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.CommandCodec;
+import org.quorate.history.EntryNotes;
+import org.quorate.membership.AgreedLog;
 import org.quorate.state.Access.Right;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -85,7 +88,13 @@ final class CommandSubmitter {
     }
 
     private Answer.Said agreed(Caller caller, Command command) throws InterruptedException {
-        return switch (answer(command, Audit.author(control, caller))) {
+        var author = Audit.author(control, caller);
+        if (CommandCodec.encode(command, EntryNotes.NONE.by(author)).length > AgreedLog.LONGEST_COMMAND) {
+            throw new CallRefusal(Reply.TOO_LARGE, "", "the command is longer than "
+                    + AgreedLog.LONGEST_COMMAND
+                    + " bytes, and nothing changed; split it into several commits");
+        }
+        return switch (answer(command, author)) {
             case Answer.Said said -> said;
             case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
                     "the cluster did not commit the request, nothing changed: " + cause(why));

@@ -20,11 +20,11 @@ import org.quorate.api.status.PairNotes;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.Redaction;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Limits;
 import org.quorate.model.Problem;
-import org.quorate.model.Secrets;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
@@ -69,7 +69,7 @@ final class EditCalls {
         var body = call.body("v", "key", "baseVersion", "message", "client", "edits", "force");
         var key = Call.key(body);
         var asked = ConfigurationJson.edits(body.field("edits"));
-        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        var origin = call.origin(control.view().node(), body);
         long base = body.whole("baseVersion", ANY_VERSION);
         for (int attempt = 1;; attempt++) {
             if (control.state().keys().holds(key)) {
@@ -81,7 +81,8 @@ final class EditCalls {
             // The command carries the validated version, so that exactly what was validated is committed.
             var command = new Command.EditConfiguration(key, clock.instant(), origin,
                     Printable
-                            .text(Limits.shortened(Secrets.inText(body.text("message", "")), Limits.MESSAGE)),
+                            .text(Limits.shortened(new Redaction(_ -> false).of(body.text("message", "")),
+                                    Limits.MESSAGE)),
                     cib.version(), edits);
             var judged = examine(cib, base, edits, risks(body));
             switch (said(call.caller(), cib, command)) {

@@ -21,7 +21,6 @@ import org.quorate.model.Limits;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
-import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.ownership.FeatureLevel;
 
 /** The calls about nodes. */
@@ -58,7 +57,7 @@ final class NodeCalls {
         var life = body.has("incarnation")
                 ? new Incarnation(body.amount("incarnation"))
                 : snapshot.state().incarnation(node);
-        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        var origin = call.origin(control.view().node(), body);
         return submitting.committed(call.caller(),
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));
     }

@@ -9,7 +9,6 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.Reversal;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.Difference;
-import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.VersionedConfiguration;
 
 /** Takes one commit back, and keeps the later ones. */
@@ -20,7 +19,7 @@ record UndoCall(ClusterControl control, EditCalls edits) {
         var cib = control.state().cib();
         long version = body.amount("version");
         var undoing = edits(control, cib, version);
-        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        var origin = call.origin(control.view().node(), body);
         if (!undoing.isEmpty() && edits.commit(cib, new EditCalls.Change(call.caller(), Call.key(body),
                 undoing, origin, "undo " + version)) != EditCalls.Effect.TAKEN) {
             throw new CallRefusal(Reply.CONFLICT, "configuration", "it has just changed; try again");

@@ -30,7 +30,6 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
-import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.ownership.Graces;
@@ -168,7 +167,7 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
     private void commit(Call call, JsonAt body, ConfigurationEdit edit, String message)
             throws InterruptedException {
         var change = new EditCalls.Change(call.caller(), Call.key(body), List.of(edit),
-                new Origin(call.caller().user(), control.view().node().value(), body.text("client", "")),
+                call.origin(control.view().node(), body),
                 message);
         for (int attempt = 1; edits.commit(control.state().cib(),
                 change) != EditCalls.Effect.TAKEN; attempt++) {

@@ -1,6 +1,7 @@
 package org.quorate.api.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.InstantSource;
 import java.util.List;
@@ -13,7 +14,11 @@ import org.quorate.api.control.DecisionView;
 import org.quorate.api.control.DecisionView.Judgement;
 import org.quorate.api.control.DecisionView.NodeScore;
 import org.quorate.api.routes.Routes;
+import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -48,6 +53,14 @@ public abstract class RoutesFixture {
 
     public Reply post(String path, String body) {
         return answer("POST", path, body);
+    }
+
+    /** Commits statements of the crm language. They are the message too, as with a one-shot command. */
+    public Reply commit(String statements) {
+        var parsed = CrmLanguage.parse(statements, AgentKnowledge.NONE);
+        assertThat(parsed.problems()).isEmpty();
+        return post("/v1/edit", Json.object().put("message", "configure " + statements).put("force", true)
+                .put("edits", Json.list(parsed.edits(), ConfigurationJson::json)).done().line());
     }
 
     private Reply answer(String method, String target, String body) {

@@ -1,10 +1,13 @@
 package org.quorate.api.routes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.FakeControl;
 import org.quorate.api.http.Reply;
@@ -193,5 +196,27 @@ class EditCallsTest extends RoutesFixture {
                 .anySatisfy(problem -> assertThat(problem).contains("'b' is never Promoted"))
                 .anySatisfy(problem -> assertThat(problem).contains("transition-delay=5s"))
                 .anySatisfy(problem -> assertThat(problem).contains("not every node has a watchdog"));
+    }
+
+    @Test
+    void onlyTheBeginningOfALongClientsNameIsKept() {
+        post("/v1/edit", PUT_WEB.replace("\"crm\"", "\"" + "c".repeat(500_000) + "\""));
+
+        assertThat(control.state().cib().history().getLast().origin().client()).hasSize(203);
+    }
+
+    @Test
+    void aCommitThatIsTooLargeInvitesNoRetry() {
+        var reply = commit(IntStream.range(0, 30)
+                .mapToObj(number -> "property set" + number + ": text=" + "x".repeat(39_000))
+                .collect(Collectors.joining("\n")));
+
+        assertThat(reply.status()).isEqualTo(413);
+        assertThat(control.state().cib().version()).isZero();
+    }
+
+    @Test
+    void anEscapeThatIsNotUtf8IsRefused() {
+        assertThatIllegalArgumentException().isThrownBy(() -> get("/v1/why?resource=gr%FCn"));
     }
 }

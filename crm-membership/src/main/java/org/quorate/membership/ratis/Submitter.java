@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
+import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Submission;
 
 /**
@@ -34,7 +35,7 @@ import org.quorate.membership.Submission;
 final class Submitter implements AutoCloseable {
 
     static final Duration LONGEST_LIMIT = Duration.ofSeconds(60);
-    static final int LONGEST_ENTRY = (1 << 20) + 1;
+    static final int LONGEST_ENTRY = AgreedLog.LONGEST_COMMAND + 1;
 
     private static final int MOST_OPEN = 1024;
     private static final long RETRY_MS = 25;

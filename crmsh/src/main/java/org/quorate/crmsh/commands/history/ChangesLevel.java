@@ -143,6 +143,10 @@ public final class ChangesLevel implements Level {
         long number = version.version();
         var after = contentToUndo(version, number);
         var before = contentToUndo(version, number - 1);
+        if (before.equals(after) && !version.objects().isEmpty()) {
+            throw Refusal.because("cannot undo " + number + ": it changed only what is masked for you, such "
+                    + "as a password; that needs the right admin");
+        }
         var message = "undo " + number + ": "
                 + (session.options().message().isEmpty() ? version.message() : session.options().message());
         boolean isCommitted = Staging.commitAtOnce(session, now -> {
