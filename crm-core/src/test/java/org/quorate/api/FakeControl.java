@@ -71,8 +71,8 @@ public final class FakeControl implements ClusterControl {
     private static final AgentMetadata.Action PROMOTE = new AgentMetadata.Action("promote",
             Duration.ofSeconds(10), Duration.ZERO, 0, "");
 
-    private static final AgentMetadata.Parameter PASSWORD = new AgentMetadata.Parameter("password", "string",
-            "", "", Set.of(), "", "");
+    /** An agent that is not listed, and whose parameters can hold secrets. */
+    private static final AgentName LOGIN = AgentName.ocf("quorate", "Login");
 
     private final List<String> notes = new ArrayList<>();
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
@@ -204,6 +204,10 @@ public final class FakeControl implements ClusterControl {
 
     public List<Voter> atSetUp = List.of(voter("n1", 1), voter("n2", 2), voter("n3", 3));
 
+    private static AgentMetadata.Parameter parameter(String name) {
+        return new AgentMetadata.Parameter(name, "string", "", "", Set.of(), "", "");
+    }
+
     private static Voter voter(String name, int last) {
         return new Voter(new NodeName(name), NodeStatus.Kind.NODE, 1, "10.0.0." + last + ":7480",
                 List.of("10.0.0." + last + ":7481"));
@@ -238,11 +242,17 @@ public final class FakeControl implements ClusterControl {
                 if (name.equals(WitnessAgents.OWN)) {
                     return new Lookup.Found(WitnessSettings.metadata(name));
                 }
+                if (name.equals(LOGIN)) {
+                    return new Lookup.Found(new AgentMetadata(name, "1", "Logs in", "",
+                            Stream.of("password", "community", "opts").map(FakeControl::parameter).toList(),
+                            List.of()));
+                }
                 var actions = name.equals(STATEFUL) ? List.of(PROMOTE) : List.<AgentMetadata.Action>of();
                 return agents().contains(name)
                         ? new Lookup.Found(
                                 new AgentMetadata(name, "1", "Does nothing", "",
-                                        name.equals(STATEFUL) ? List.of(PASSWORD) : List.of(), actions))
+                                        name.equals(STATEFUL) ? List.of(parameter("password")) : List.of(),
+                                        actions))
                         : new Lookup.Unknown(
                                 "there is no agent " + name + "; did you mean 'ocf:quorate:Dummy'?");
             }
@@ -331,7 +341,7 @@ public final class FakeControl implements ClusterControl {
 
     @Override
     public Invitations invitations() {
-        return (life, _) -> new Invitations.Invitation("10.0.0.1", "secret.pin", Instant.EPOCH.plus(life));
+        return (life, _, _) -> new Invitations.Invitation("10.0.0.1", "secret.pin", Instant.EPOCH.plus(life));
     }
 
     private final FakeKeys keys = new FakeKeys();

@@ -16,6 +16,11 @@ public interface Invitations {
         THIS_NODE, ANOTHER_NODE
     }
 
+    /** As what the machine may join. */
+    enum Role {
+        ANY, ARBITER
+    }
+
     /** Throws if that node cannot admit machines. The message says why. */
-    Invitation invite(Duration life, Host where) throws IOException;
+    Invitation invite(Duration life, Host where, Role role) throws IOException;
 }

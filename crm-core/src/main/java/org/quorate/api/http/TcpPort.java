@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for HTTP on a TCP port, with a virtual thread for each connection. When it is full, a new
+ * Listens on a TCP port, with a virtual thread for each connection. When it is full, a new
  * connection replaces the oldest one of the address that has the most. So slow and junk clients push only
  * each other out.
  */

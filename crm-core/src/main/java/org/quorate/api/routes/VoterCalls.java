@@ -16,7 +16,6 @@ import org.quorate.codec.JsonAt;
 import org.quorate.codec.VotersJson;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
-import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
@@ -53,7 +52,7 @@ final class VoterCalls {
             throw new CallRefusal(Reply.CONFLICT, "voter " + name, "the keys of the set-up have been "
                     + "changed, so a machine joins with a token: crm cluster token");
         }
-        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        var origin = call.origin(control.view().node(), body);
         var effect = submitting.submit(call.caller(),
                 new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
                         body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
@@ -67,20 +66,24 @@ final class VoterCalls {
 
     /** Makes a token with which one machine can join. */
     Reply token(Call call) {
-        var body = call.body("v", "key", "client", "life", "elsewhere");
+        var body = call.body("v", "key", "client", "life", "elsewhere", "arbiter");
         var life = body.maybe("life").map(JsonAt::duration)
                 .orElse(TOKEN_LIFE);
         if (life.compareTo(Duration.ofSeconds(1)) < 0 || life.compareTo(LONGEST_TOKEN_LIFE) > 0) {
             throw new CallRefusal(Reply.INVALID, "token", "lasts from 1 s to 7 days");
         }
+        boolean isForArbiter = body.flag("arbiter", false);
         try {
             var invitation = control.invitations().invite(life,
                     body.flag("elsewhere", false)
                             ? Invitations.Host.ANOTHER_NODE
-                            : Invitations.Host.THIS_NODE);
-            Audit.record(control, call, "a token for joining is made, until " + invitation.until());
+                            : Invitations.Host.THIS_NODE,
+                    isForArbiter ? Invitations.Role.ARBITER : Invitations.Role.ANY);
+            Audit.record(control, call, "a token for joining" + (isForArbiter ? " as an arbiter" : "")
+                    + " is made, until " + invitation.until());
             return Reply.ok(Reply.fields().put("host", invitation.host()).put("token", invitation.token())
-                    .put("until", invitation.until().toString()));
+                    .put("until", invitation.until().toString())
+                    .putUnlessEmpty("arbiter", Json.of(isForArbiter)));
         } catch (IOException e) {
             throw new CallRefusal(Reply.CONFLICT, "token", String.valueOf(e.getMessage()));
         }

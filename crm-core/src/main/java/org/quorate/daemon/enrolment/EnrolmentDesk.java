@@ -1,10 +1,7 @@
 package org.quorate.daemon.enrolment;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -16,11 +13,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.Invitations;
+import org.quorate.api.http.TcpPort;
 import org.quorate.codec.CodecException;
 import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.membership.HostPort;
@@ -37,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class EnrolmentDesk implements Invitations, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnrolmentDesk.class);
-    private static final int LOOK_MS = 10_000;
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
     /** How long a caller may take to send its request. */
     private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
     private static final int MOST_CALLERS = 16;
@@ -45,9 +42,9 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     private final DaemonSettings settings;
     private final JoinRequests requests;
     private final JoinKeys joinKeys;
-    private final Semaphore callers = new Semaphore(MOST_CALLERS);
     /** By this node's host on each link. */
-    private final Map<String, ServerSocket> ports = new TreeMap<>();
+    private final Map<String, TcpPort> ports = new TreeMap<>();
+    private boolean isLooking;
 
     /** Opens the port again if an earlier daemon has made tokens. */
     public EnrolmentDesk(DaemonSettings settings, ClusterControl control, JoinKeys joinKeys) {
@@ -101,7 +98,7 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
     }
 
     @Override
-    public Invitation invite(Duration life, Host where) throws IOException {
+    public Invitation invite(Duration life, Host where, Role role) throws IOException {
         try {
             var other = where == Host.ANOTHER_NODE
                     ? Optional.of(joinKeys.otherHost())
@@ -110,9 +107,9 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
             var until = Instant.now().plus(life).truncatedTo(ChronoUnit.SECONDS);
             if (other.isPresent()) {
                 joinKeys.invite(
-                        new KeyEntry.Invite(other.get().name(), TokenBook.digest(token.text()), until));
+                        new KeyEntry.Invite(other.get().name(), token.digest(role), until));
             } else {
-                expect(TokenBook.digest(token.text()), until);
+                expect(token.digest(role), until);
             }
             var desk = other.map(voter -> above(HostPort.parse(voter.log()))).orElseGet(this::address);
             return new Invitation(desk.port() == JoinWire.USUAL_PORT ? desk.host() : desk.toString(),
@@ -149,57 +146,43 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
                 .filter(host -> !ports.containsKey(host)).map(host -> new HostPort(host, address().port()))
                 .forEach(place -> {
                     try {
-                        ports.put(place.host(), open(place));
+                        ports.put(place.host(), TcpPort.open("joining", place, MOST_CALLERS, this::serve));
                     } catch (IOException e) {
-                        failures.add("cannot listen at " + place + ": " + e.getMessage());
+                        failures.add("cannot listen at " + place + ": "
+                                + Objects.requireNonNullElse(e.getCause(), e).getMessage());
                     }
                 });
         if (ports.isEmpty()) {
             throw new IOException(failures.getFirst());
         }
-    }
-
-    private ServerSocket open(HostPort place) throws IOException {
-        var opened = new ServerSocket(place.port(), 0, InetAddress.getByName(place.host()));
-        opened.setSoTimeout(LOOK_MS);
-        Thread.ofPlatform().daemon().name("quorate-enrolment").start(() -> accept(opened));
-        return opened;
-    }
-
-    private void accept(ServerSocket opened) {
-        while (!opened.isClosed()) {
-            try {
-                var caller = opened.accept();
-                if (callers.tryAcquire()) {
-                    Thread.startVirtualThread(() -> serve(caller));
-                } else {
-                    caller.close();
-                }
-            } catch (SocketTimeoutException e) {
-                requests.giveUp();
-                closeIfIdle();
-            } catch (IOException e) {
-                LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
-            }
+        if (!isLooking) {
+            isLooking = true;
+            Thread.ofVirtual().name("enrolment").start(this::look);
         }
     }
 
-    private void serve(Socket plain) {
+    private void look() {
+        do {
+            LockSupport.parkNanos(LOOK_EVERY.toNanos());
+            requests.giveUp();
+        } while (staysOpen());
+    }
+
+    private void serve(TcpPort.Visitor visitor) throws InterruptedException {
+        var plain = visitor.socket();
         var watch = Thread.startVirtualThread(() -> hangUpLater(plain));
-        try (plain) {
+        try {
             var authority = authority();
             try (var socket = JoinWire.ofDesk(authority).getSocketFactory().createSocket(plain, null, true)) {
                 var request = JoinWire.receive(socket, JoinWire.LONGEST_REQUEST);
                 watch.interrupt();
+                visitor.know();
                 JoinWire.send(socket, requests.answer(request, authority));
             }
         } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
             LOG.debug("a call from {} to join failed: {}", plain.getInetAddress(), e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             watch.interrupt();
-            callers.release();
         }
     }
 
@@ -214,21 +197,17 @@ public final class EnrolmentDesk implements Invitations, AutoCloseable {
         }
     }
 
-    private synchronized void closeIfIdle() {
+    private synchronized boolean staysOpen() {
         if (!requests.knowsTokens()) {
             close();
         }
+        isLooking = !ports.isEmpty();
+        return isLooking;
     }
 
     @Override
     public synchronized void close() {
-        try {
-            for (var port : ports.values()) {
-                port.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("the port for joining was not closed: {}", e.toString());
-        }
+        ports.values().forEach(TcpPort::close);
         ports.clear();
     }
 }

@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.api.control.ClusterControl;
+import org.quorate.api.control.Invitations.Role;
 import org.quorate.api.routes.Watch;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -82,34 +83,44 @@ final class JoinRequests {
     synchronized Json.Fields answer(JsonAt request, CertificateAuthority authority)
             throws IOException, GeneralSecurityException, InterruptedException {
         // A token of an earlier CA is not found.
-        var found = tokens.find(JoinToken.of(request.text("secret"), Pem.certificate(authority.own())).text(),
-                clock.instant());
+        var token = JoinToken.of(request.text("secret"), Pem.certificate(authority.own()));
+        var ofArbiter = tokens.find(token.digest(Role.ARBITER), clock.instant());
+        var found = ofArbiter.or(() -> tokens.find(token.digest(Role.ANY), clock.instant()));
         var applicant = Applicant.of(request);
         if (found.isEmpty()) {
             return refused("this node has not made that token; check it, or make one: crm cluster token");
         }
-        if (request.has("check")) {
-            return checked(applicant, found.get(), request.field("clock").instant());
+        if (ofArbiter.isPresent() && applicant.place().kind() != NodeStatus.Kind.ARBITER) {
+            return refused("that token is only for an arbiter; add --arbiter, or make another: crm cluster "
+                    + "token");
         }
+        return request.has("check")
+                ? checked(applicant, found.get(), request.field("clock").instant())
+                : admitted(applicant, found.get(), request, authority);
+    }
+
+    private Json.Fields admitted(Applicant applicant, TokenBook.Entry token, JsonAt request,
+            CertificateAuthority authority)
+            throws IOException, GeneralSecurityException, InterruptedException {
         var publicKey = Pem.publicKey(request.text("key"));
         if (!JoinWire.proves(request.text("proof"), publicKey, request.text("secret"))) {
             return refused("this machine's private key does not belong to its public key");
         }
         int present = voters().all().stream().filter(voter -> voter.name().equals(applicant.name()))
                 .mapToInt(Voter::number).findFirst().orElse(TokenBook.Entry.NO_VOTER);
-        var used = found.get().usedBy(applicant.name().value(), TokenBook.digest(request.text("key")),
+        var used = token.usedBy(applicant.name().value(), TokenBook.digest(request.text("key")),
                 present);
-        boolean isRepeated = found.get().hasServed(used) && voters().awaited(applicant.name()).isPresent()
-                && present != found.get().replaces();
-        var objection = Optional.of(found.get())
+        boolean isRepeated = token.hasServed(used) && voters().awaited(applicant.name()).isPresent()
+                && present != token.replaces();
+        var objection = Optional.of(token)
                 .filter(known -> !known.node().isEmpty() && !known.hasServed(used)).map(JoinRequests::spent)
-                .or(() -> untimely(found.get(), request.field("clock").instant()))
-                .or(() -> isRepeated ? Optional.empty() : taken(applicant, found.get()))
+                .or(() -> untimely(token, request.field("clock").instant()))
+                .or(() -> isRepeated ? Optional.empty() : taken(applicant, token))
                 .or(() -> unfit(applicant));
         if (objection.isPresent()) {
             return refused(objection.get());
         }
-        var delay = isRepeated ? Optional.<Json.Fields>empty() : add(applicant, found.get(), used);
+        var delay = isRepeated ? Optional.<Json.Fields>empty() : add(applicant, token, used);
         if (delay.isEmpty() && !applicant.holding().isEmpty()) {
             delay = commit(
                     new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(), origin(),
@@ -119,7 +130,7 @@ final class JoinRequests {
             return delay.get();
         }
         LOG.info("a token admits node={}", applicant.name());
-        var voter = voters().awaited(applicant.name());
+        var voter = voters().awaited(applicant.name()).filter(one -> one.kind() == applicant.place().kind());
         return voter.isEmpty() ? busy("the voters are changing") : welcome(voter.get(), publicKey, authority);
     }
 

@@ -6,6 +6,7 @@ import java.security.cert.X509Certificate;
 import java.util.HexFormat;
 import java.util.Optional;
 import org.quorate.api.callers.Tokens;
+import org.quorate.api.control.Invitations;
 
 /**
  * What a new machine needs to join.
@@ -30,6 +31,17 @@ record JoinToken(String secret, String pin) {
     static Optional<JoinToken> parse(String text) {
         return Optional.of(text).filter(whole -> whole.matches("[0-9a-f]{32}\\.[0-9a-f]{32}"))
                 .map(whole -> new JoinToken(whole.substring(0, 2 * BYTES), whole.substring(2 * BYTES + 1)));
+    }
+
+    /**
+     * What the inviting node keeps. The role is part of it, so an earlier release, which would admit any
+     * role, does not know an arbiter's token.
+     */
+    String digest(Invitations.Role role) {
+        return TokenBook.digest(switch (role) {
+            case ANY -> text();
+            case ARBITER -> "arbiter " + text();
+        });
     }
 
     String text() {

@@ -74,8 +74,8 @@ final class TokenBook {
         return entries.stream().filter(entry -> now.isBefore(entry.until().plus(REMEMBERED))).toList();
     }
 
-    Optional<Entry> find(String token, Instant now) {
-        return entries(now).stream().filter(entry -> entry.digest().equals(digest(token))).findFirst();
+    Optional<Entry> find(String digest, Instant now) {
+        return entries(now).stream().filter(entry -> entry.digest().equals(digest)).findFirst();
     }
 
     /** Adds or replaces an entry, and returns when that is on disk. */

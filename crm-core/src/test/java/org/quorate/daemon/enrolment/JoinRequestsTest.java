@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.FakeControl;
+import org.quorate.api.control.Invitations.Role;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.HostPort;
@@ -45,6 +46,7 @@ class JoinRequestsTest {
     private HeldKeys held;
     private KeyPair keys;
     private HostPort place;
+    private String kind = "node";
 
     @BeforeEach
     void makeAToken() throws Exception {
@@ -76,7 +78,7 @@ class JoinRequestsTest {
     }
 
     private JsonAt ask(KeyPair with, Duration ahead) throws Exception {
-        var request = Json.object().put("secret", token.secret()).put("node", NEW.value()).put("kind", "node")
+        var request = Json.object().put("secret", token.secret()).put("node", NEW.value()).put("kind", kind)
                 .put("log", place.toString()).put("heartbeats", Json.texts(List.of(place)))
                 .put("key", Pem.text(with.getPublic())).put("clock", now.plus(ahead).toString())
                 .put("proof", JoinWire.proof(with.getPrivate(), token.secret()));
@@ -91,6 +93,17 @@ class JoinRequestsTest {
         assertThat(Pem.certificate(ask(Pem.newKeys(), Duration.ZERO).text("certificate"))
                 .getSubjectX500Principal())
                 .hasToString("CN=n4");
+    }
+
+    @Test
+    void anArbitersTokenAdmitsNoDataNode() throws Exception {
+        token = JoinToken.make(Pem.certificate(authority.own()));
+        desk().expect(token.digest(Role.ARBITER), made.plusSeconds(60));
+
+        assertThat(ask(keys, Duration.ZERO).text("refused")).contains("only for an arbiter");
+        assertThat(control.state().voters().awaited()).isEmpty();
+        kind = "arbiter";
+        assertThat(ask(keys, Duration.ZERO).text("refused")).contains("n2 runs an earlier release");
     }
 
     @Test

@@ -67,7 +67,8 @@ public final class ClusterLevel implements Level {
                 ShellCommand.of("join", "<host> --token <token>|-c <host> [<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).join(words)),
                 ShellCommand
-                        .of("token", "[<time>]", Arity.of(0, 1), words -> TokenCommand.run(session, words))
+                        .of("token", "[<time>] [--arbiter]", Arity.of(0, 2),
+                                words -> TokenCommand.run(session, words))
                         .withJson(),
                 ShellCommand.of("change-node", "[--name <name>] [-i <interface>|<address>] [<host> --token "
                         + "<token>] [-y]",

@@ -4,17 +4,27 @@ import java.util.stream.Stream;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Arguments;
+import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.history.TimeWords;
 
 /** {@code cluster token}: prints the line with which one more machine joins. */
 final class TokenCommand {
 
+    private static final String ARBITER = "--arbiter";
+
     private TokenCommand() {}
 
     static void run(Session session, Arguments arguments) {
         var fields = Json.object();
-        arguments.maybe(0).ifPresent(life -> fields.put("life", life));
+        var rest = arguments.without(ARBITER);
+        if (rest.size() > 1) {
+            throw Refusal.usage("token: expected one time and " + ARBITER + ", got '" + rest.text(1) + "'");
+        }
+        rest.maybe(0).ifPresent(life -> fields.put("life", life));
+        if (arguments.has(ARBITER)) {
+            fields.put("arbiter", true);
+        }
         if (arguments.wantsJson()) {
             session.say(session.api().ask("/v1/cluster/token", fields).value());
         } else {
@@ -25,10 +35,12 @@ final class TokenCommand {
     static void print(Session session, int count, Json.Fields fields) {
         var made = Stream.generate(() -> session.api().ask("/v1/cluster/token", fields)).limit(count)
                 .toList();
+        boolean isForArbiter = made.getFirst().flag("arbiter", false);
         session.say("Paste " + (count == 1 ? "this line on the" : "one of these lines on each")
-                + " new machine, with --arbiter if it is only to vote:");
+                + (isForArbiter ? " new arbiter:" : " new machine, with --arbiter if it is only to vote:"));
         made.forEach(one -> session.say(
-                "  " + Hosts.line("crm", "cluster", "join", one.text("host"), "--token", one.text("token"))));
+                "  " + Hosts.line("crm", "cluster", "join", one.text("host"), "--token", one.text("token"))
+                        + (isForArbiter ? " " + ARBITER : "")));
         session.say("A line works once, "
                 + "until " + TimeWords.local().text(made.getFirst().field("until").instant())
                         .replaceFirst("\\.\\d+$", "")
