@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +38,12 @@ public final class Secrets {
     private static final Pattern XML = Pattern
             .compile("(<nvpair\\b(?>[^<>]*?\\bname=\")([^\"<]*+)\"(?>[^<>]*?\\bvalue=\"))([^\"]*+)");
     private static final Pattern IN_URL = Pattern.compile("://[^\\s/:@]*+:([^\\s/@]++)@");
+    /** A webhook's path is its password. */
+    private static final String HOOK = "(https?://[^\\s/?\"']*+[/?])([^\\s\"']++)";
+    private static final Pattern RECIPIENT = Pattern.compile(HOOK);
+    /** Matches {@code to https://chat/hook}, and a recipient in XML. */
+    private static final Pattern TO = Pattern.compile(
+            "((?:\\sto\\s++(?:\\{\\s++)?|<recipient\\b(?>[^<>]*?\\bvalue=))[\"']?)" + HOOK);
     private static final Pattern SEALED_VALUE = Pattern.compile("^([\"']?" + SEALED + ")[\\w*-]*");
 
     /** Parameters that the cluster reads to find or kill the processes and addresses of a resource. */
@@ -59,7 +66,8 @@ public final class Secrets {
     /** Whether the value of a parameter, an attribute or an option of this name is a secret. */
     public static boolean isSecret(String name) {
         var lower = name.toLowerCase(Locale.ROOT);
-        return lower.contains("passw") || lower.contains("secret") || lower.contains("token");
+        return lower.contains("passw") || lower.contains("secret") || lower.contains("token")
+                || lower.endsWith("community");
     }
 
     /** Masks every occurrence in the text of the secrets {@link #among} these values. */
@@ -82,6 +90,12 @@ public final class Secrets {
                         ? Stream.of(value.substring(1, value.length() - 1))
                         : Stream.of(value, value.split("[;&|)]", 2)[0]));
         return Stream.concat(named, IN_URL.matcher(text).results().map(url -> url.group(1))).toList();
+    }
+
+    /** The secret part of an alert's recipient: the path of a URL. */
+    public static Optional<String> ofRecipient(String recipient) {
+        return Optional.of(RECIPIENT.matcher(recipient)).filter(Matcher::lookingAt)
+                .map(url -> recipient.substring(url.start(2)));
     }
 
     /** Masks the longest values first, so that no rest is left of one that contains another. */
@@ -107,7 +121,7 @@ public final class Secrets {
                 .replaceAll(pair -> quoted(pair.group(1) + "=" + shown(pair.group(1), pair.group(2))));
         var set = SET.matcher(pairs).replaceAll(found -> quoted(found.group(1) + found.group(2)
                 + found.group(3) + shown(found.group(2), found.group(4))));
-        return XML.matcher(set)
+        return XML.matcher(TO.matcher(set).replaceAll("$1$2" + MASK))
                 .replaceAll(pair -> quoted(pair.group(1) + shown(pair.group(2), pair.group(3))));
     }
 

@@ -96,6 +96,22 @@ class MaskedOutputTest {
         assertThat(Files.readString(shop.file("quorate-Check-web.state"))).contains("no ******");
     }
 
+    @Test
+    void inTheFailureOfAWebhook() {
+        var launcher = new AgentLauncher(shop.settings, ResourceCgroups.none(),
+                new OutputFolder(shop.settings.output()), new PlainVault());
+        var hook = "https://chat.example.org/hook/geheim";
+
+        for (var recipient : List.of(hook, new PlainVault().seal(hook))) {
+            var ended = launcher.command(
+                    List.of("/bin/sh", "-c", "echo ${#CRM_alert_recipient} $CRM_alert_recipient; exit 1"),
+                    Map.of("CRM_alert_recipient", recipient), LIMIT, new AgentRun());
+
+            assertThat(ended.failure(LIMIT).orElseThrow()).contains(": 36 ", "******")
+                    .doesNotContain("geheim");
+        }
+    }
+
     /** An alert is a command with its attributes in the environment. Its failure goes to the log. */
     @Test
     void inTheFailureOfAnAlert() {

@@ -7,6 +7,7 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
 import org.quorate.codec.StatusJson;
+import org.quorate.model.Configuration;
 import org.quorate.state.ClusterState;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.status.ClusterStatus;
@@ -28,9 +29,13 @@ public final class Masking {
     /** For Pacemaker's commands, which could otherwise search the values. */
     public static ClusterState of(ClusterState state) {
         var cib = state.cib();
-        var masked = ConfigurationJson.configuration(
-                JsonAt.root(new Redaction(_ -> false).of(ConfigurationJson.json(cib.current()))));
-        return state.withCib(
-                new VersionedConfiguration(cib.version(), masked, cib.history(), List.of(), cib.access()));
+        return state.withCib(new VersionedConfiguration(cib.version(), of(cib.current()), cib.history(),
+                List.of(), cib.access()));
+    }
+
+    /** For a configuration that becomes text, in which quotes and escapes could hide a secret. */
+    public static Configuration of(Configuration configuration) {
+        return ConfigurationJson.configuration(
+                JsonAt.root(new Redaction(_ -> false).of(ConfigurationJson.json(configuration))));
     }
 }

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.quorate.api.callers.Call;
+import org.quorate.api.callers.Masking;
 import org.quorate.api.control.ClusterHistory;
 import org.quorate.api.control.ClusterView;
 import org.quorate.api.control.PastView;
@@ -35,6 +37,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.pacemaker.LiveCib;
+import org.quorate.state.Access.Right;
 import org.quorate.state.VersionedConfiguration;
 
 /** The API calls that read the history. They need no quorum. */
@@ -95,10 +98,11 @@ final class HistoryCalls {
     private Reply diff(Call call) throws IOException {
         long number = versionNumber(call);
         var cib = present.state().cib();
-        var after = content(cib, history, number);
+        UnaryOperator<Configuration> seen = call.caller().has(Right.ADMIN) ? whole -> whole : Masking::of;
+        var after = seen.apply(content(cib, history, number));
         return Reply.ok(Reply.fields().put("version", number).put("diff",
                 Json.texts(TextDiff.objects(new Printer(AgentKnowledge.NONE),
-                        content(cib, history, Math.max(0, number - 1)), after))));
+                        seen.apply(content(cib, history, Math.max(0, number - 1))), after))));
     }
 
     private long versionNumber(Call call) {

@@ -1,9 +1,12 @@
 package org.quorate.api.routes;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.api.callers.Call;
+import org.quorate.api.callers.Caller;
+import org.quorate.api.callers.Masking;
 import org.quorate.api.callers.Oversized;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
@@ -26,6 +29,8 @@ import org.quorate.pacemaker.LiveCib;
 import org.quorate.policy.Policy;
 import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhatIf;
+import org.quorate.state.Access.Right;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Outcome;
 
 /** Answers what-if questions with the scheduler that decides, and changes nothing. */
@@ -44,10 +49,10 @@ final class SimulateCall {
 
     Reply answer(Call call) throws InterruptedException {
         var body = call.body("v", "configuration", "suppose", "failures", "date", "scores", "cib");
-        return turn.answer(call, () -> reply(simulate(body), body));
+        return turn.answer(call, () -> reply(simulate(body, call.caller()), body));
     }
 
-    private Simulation simulate(JsonAt body) {
+    private Simulation simulate(JsonAt body, Caller caller) {
         var changes = body.list("suppose", WhatIfJson::whatIf);
         if (changes.size() > MOST_CHANGES) {
             throw new CallRefusal(Reply.INVALID, "suppose", "takes at most " + MOST_CHANGES + " changes");
@@ -77,11 +82,12 @@ final class SimulateCall {
         warnings.addAll(suppositions.play(all));
         return RehearsedSimulation.of(before,
                 new RehearsedSimulation.Ending(rehearsal, warnings, suppositions.lacksQuorum(),
-                        cib(rehearsal)));
+                        cib(caller.has(Right.ADMIN) ? rehearsal.state() : Masking.of(rehearsal.state()),
+                                rehearsal.now())));
     }
 
-    private Cib cib(Rehearsal rehearsal) {
-        return LiveCib.of(LocalClusters.of(control, rehearsal.state(), rehearsal.now()));
+    private Cib cib(ClusterState state, Instant now) {
+        return LiveCib.of(LocalClusters.of(control, state, now));
     }
 
     /** An arbiter is no node of the CIB, but it can come and go. */
@@ -89,7 +95,7 @@ final class SimulateCall {
         if (changes.isEmpty()) {
             return;
         }
-        var cluster = Policy.place(cib(rehearsal), rehearsal.now());
+        var cluster = Policy.place(cib(rehearsal.state(), rehearsal.now()), rehearsal.now());
         var voters = rehearsal.state().nodes().keySet().stream().map(NodeName::value).toList();
         var problems = changes.stream().filter(change -> !switch (change) {
             case WhatIf.NodeUp(var node) -> voters.contains(node);

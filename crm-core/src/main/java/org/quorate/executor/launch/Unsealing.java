@@ -39,6 +39,8 @@ final class Unsealing {
             }
             var all = new ArrayList<>(secrets);
             all.addAll(Secrets.among(spawn.environment()));
+            Secrets.ofRecipient(spawn.environment().getOrDefault("CRM_alert_recipient", ""))
+                    .ifPresent(all::add);
             for (var argument : spawn.command()) {
                 var option = argument.split("=", 2);
                 all.addAll(argument.startsWith("--") && option.length == 2
