@@ -108,8 +108,9 @@ public final class TlsServer {
                     visitor.socket().getInetAddress().getHostAddress());
         }
         LockSupport.parkNanos(PENALTY.toNanos());
-        return Response.of(Reply.problem(Reply.UNAUTHORIZED, "", "the token is missing, wrong or revoked; "
-                + "make one on a node: crm access grant NAME read"))
+        return Response
+                .of(Reply.problem(Reply.UNAUTHORIZED, "", "the token is missing, wrong, expired or revoked; "
+                        + "make one on a node: crm access grant NAME read"))
                 .with(List.of("WWW-Authenticate: Bearer")).last();
     }
 }

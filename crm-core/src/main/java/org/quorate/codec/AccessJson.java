@@ -1,5 +1,6 @@
 package org.quorate.codec;
 
+import java.time.Instant;
 import java.util.TreeMap;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
@@ -50,12 +51,13 @@ final class AccessJson {
     private static Json.Obj json(Access.Token token) {
         return Json.object().put("right", EnumWords.word(token.right())).put("digest", token.digest())
                 .put("by", token.madeBy())
-                .put("at", token.at().toString()).done();
+                .put("at", token.at().toString())
+                .putUnlessEmpty("until", token.until().map(Instant::toString).orElse("")).done();
     }
 
     private static Access.Token token(JsonAt in) {
         return new Access.Token(in.field("right").word(Access.Right.class), in.text("digest"), in.text("by"),
-                in.field("at").instant());
+                in.field("at").instant(), in.maybe("until").map(JsonAt::instant));
     }
 
     private static Json.Obj json(Access.Authority authority) {

@@ -9,7 +9,7 @@ import org.quorate.model.OpaqueElement;
 import org.quorate.model.Layout;
 
 /** The extras of an object as JSON. */
-final class ExtrasJson {
+public final class ExtrasJson {
 
     /** The maximum nesting depth of elements. */
     private static final int MAX_DEPTH = 100;
@@ -22,7 +22,7 @@ final class ExtrasJson {
                 .putUnlessEmpty("layout", LayoutJson.json(extras.layout())).done();
     }
 
-    static Json.Obj json(OpaqueElement element) {
+    public static Json.Obj json(OpaqueElement element) {
         return object().put("element", element.name())
                 .putUnlessEmpty("attributes", texts(element.attributes()))
                 .putUnlessEmpty("children", list(element.children(), ExtrasJson::json))
@@ -41,7 +41,7 @@ final class ExtrasJson {
                 LayoutJson.of(in));
     }
 
-    static OpaqueElement foreign(JsonAt in) {
+    public static OpaqueElement foreign(JsonAt in) {
         return foreign(in, 0);
     }
 

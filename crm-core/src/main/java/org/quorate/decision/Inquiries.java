@@ -19,6 +19,7 @@ import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
 import org.quorate.model.options.OptionCatalog;
+import org.quorate.rules.ClusterZone;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.rules.Rules;
@@ -110,12 +111,12 @@ public final class Inquiries {
         return switch (preference) {
             case Constraint.Preference.OfNode(var named, _) -> named.equals(node.node());
             case Constraint.Preference.ByRules(var rules) ->
-                rules.stream().anyMatch(rule -> Rules.holds(rule, node, now));
+                rules.stream().anyMatch(rule -> Rules.holds(rule, node, ClusterZone.at(configuration, now)));
         };
     }
 
     private boolean bans(Constraint.Location location, NodeFacts node) {
-        return Rules.score(location.preference(), node, now).isMinusInfinite();
+        return Rules.score(location.preference(), node, ClusterZone.at(configuration, now)).isMinusInfinite();
     }
 
     private Optional<AgentCall> call(Resource.Primitive primitive, NodeFacts node) {

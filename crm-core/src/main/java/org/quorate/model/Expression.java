@@ -50,7 +50,7 @@ public sealed interface Expression {
         }
     }
 
-    /** A date specification. It matches while each field of the UTC time is within its bounds. */
+    /** A date specification. It matches while each field of the cluster's time is within its bounds. */
     record Calendar(SortedMap<DateField, Bounds> fields) implements Expression {
 
         public Calendar {

@@ -1,6 +1,8 @@
 package org.quorate.model;
 
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,6 +30,21 @@ public sealed interface OptionKind {
     /** A duration. */
     record Time(Duration least, Duration most) implements OptionKind {}
 
+    /** A time zone by its name, or an offset from UTC. */
+    record Zone() implements OptionKind {
+
+        /** The cluster option of this kind. */
+        public static final String OPTION = "time-zone";
+
+        public static Optional<ZoneId> parse(String text) {
+            try {
+                return Optional.of(ZoneId.of(text));
+            } catch (DateTimeException _) {
+                return Optional.empty();
+            }
+        }
+    }
+
     /** One of the given keywords, ignoring case. */
     record Choice(List<String> words) implements OptionKind {
 
@@ -47,7 +64,7 @@ public sealed interface OptionKind {
     /** The name of this type: boolean, duration, ... */
     default String word() {
         return switch (this) {
-            case Text() -> "text";
+            case Text _,Zone _ -> "text";
             case Truth() -> "boolean";
             case AnyScore() -> "score";
             case Whole _ -> "integer";
@@ -62,7 +79,7 @@ public sealed interface OptionKind {
         return switch (this) {
             case Truth() -> List.of("true", "false");
             case Choice(var words) -> words;
-            case Text _,AnyScore _,Whole _,Percentage _,Time _ -> List.of();
+            case Text _,AnyScore _,Whole _,Percentage _,Time _,Zone _ -> List.of();
         };
     }
 
@@ -82,6 +99,10 @@ public sealed interface OptionKind {
                 value.matches("\\d{1,3}%?")
                         ? Optional.empty()
                         : wrong(value, "a percentage such as 80%", List.of());
+            case Zone() -> Zone.parse(value).isPresent()
+                    ? Optional.empty()
+                    : wrong(value, "a time zone such as Europe/Berlin or UTC",
+                            ZoneId.getAvailableZoneIds().stream().sorted().toList());
             case Time(var least, var most) -> timeProblem(value, least, most);
             case Choice(var words) -> words.stream().anyMatch(value::equalsIgnoreCase)
                     ? Optional.empty()

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the sealed parameters of a configuration. Only the cluster's nodes can decrypt their values. */
+/** Finds the sealed values of a configuration. Only the cluster's nodes can decrypt them. */
 public final class SealedValues {
 
     /**
-     * One parameter value.
+     * One value of a parameter, or of an alert.
      *
+     * @param resource the id of the resource, or of the alert
      * @param path its location, such as {@code primitive db params password}
      */
     public record Place(ResourceId resource, String path, String name, String value) {}
@@ -17,7 +18,16 @@ public final class SealedValues {
     private SealedValues() {}
 
     public static List<Place> of(Configuration configuration) {
-        return places(configuration).filter(place -> Secrets.isSealed(place.value())).toList();
+        var ofAlerts = ofAlerts(configuration).stream().filter(found -> ResourceId.isValid(found.alert()))
+                .map(found -> new Place(new ResourceId(found.alert()), found.path(), found.name(),
+                        found.value()));
+        return Stream.concat(places(configuration).filter(place -> Secrets.isSealed(place.value())), ofAlerts)
+                .toList();
+    }
+
+    public static List<AlertValue> ofAlerts(Configuration configuration) {
+        return AlertValue.of(configuration).stream().filter(found -> Secrets.isSealed(found.value()))
+                .toList();
     }
 
     /** All agent parameters, in the order of the configuration. */

@@ -1,6 +1,6 @@
 package org.quorate.rules;
 
-import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import org.quorate.model.NvSet;
@@ -14,7 +14,7 @@ public final class AttributeSets {
     private AttributeSets() {}
 
     /** Adds what one owner's sets give for the names that are not yet in the map. */
-    public static void fill(Map<String, String> values, List<NvSet> sets, Facts facts, Instant now) {
+    public static void fill(Map<String, String> values, List<NvSet> sets, Facts facts, ZonedDateTime now) {
         for (var set : NvSet.strongestFirst(sets)) {
             if (set.rules().isEmpty()
                     || set.rules().stream().anyMatch(rule -> Rules.holds(rule, facts, now))) {

@@ -1,6 +1,7 @@
 package org.quorate.rules;
 
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,14 +20,38 @@ public final class DateRules {
 
     /** The first instant after now at which a rule's result may change; {@link Instant#MAX} for never. */
     public static Instant nextChange(Configuration configuration, Instant now) {
-        var sets = Stream.concat(
-                Stream.of(configuration.properties(), configuration.rscDefaults(),
-                        configuration.opDefaults()),
-                configuration.resources().stream().flatMap(DateRules::sets));
-        return Stream.concat(sets.flatMap(List::stream).flatMap(set -> set.rules().stream()),
-                configuration.constraints().stream().flatMap(DateRules::rules))
-                .flatMap(rule -> changes(rule.expression(), now)).filter(now::isBefore)
-                .min(Instant::compareTo).orElse(Instant.MAX);
+        var local = ClusterZone.at(configuration, now);
+        return owned(configuration).flatMap(one -> changes(one.rule().expression(), local))
+                .filter(now::isBefore).min(Instant::compareTo).orElse(Instant.MAX);
+    }
+
+    /** The objects that have a date specification, as paths for a message. */
+    public static List<String> ownersOfCalendars(Configuration configuration) {
+        return owned(configuration).filter(one -> hasCalendar(one.rule().expression())).map(Owned::owner)
+                .distinct().toList();
+    }
+
+    private static boolean hasCalendar(Expression expression) {
+        return expression instanceof Expression.Calendar
+                || (expression instanceof Expression.Combined(_, var parts)
+                        && parts.stream().anyMatch(DateRules::hasCalendar));
+    }
+
+    private record Owned(String owner, Rule rule) {}
+
+    private static Stream<Owned> owned(Configuration configuration) {
+        return Stream.of(owned("property", configuration.properties()),
+                owned("rsc_defaults", configuration.rscDefaults()),
+                owned("op_defaults", configuration.opDefaults()),
+                configuration.resources().stream().flatMap(
+                        resource -> sets(resource).flatMap(sets -> owned(resource.id().value(), sets))),
+                configuration.constraints().stream().flatMap(constraint -> rules(constraint)
+                        .map(rule -> new Owned("location " + constraint.id(), rule))))
+                .flatMap(some -> some);
+    }
+
+    private static Stream<Owned> owned(String owner, List<NvSet> sets) {
+        return sets.stream().flatMap(set -> set.rules().stream()).map(rule -> new Owned(owner, rule));
     }
 
     /** The meta-attributes and the parameters of a resource. */
@@ -49,14 +74,14 @@ public final class DateRules {
         };
     }
 
-    private static Stream<Instant> changes(Expression expression, Instant now) {
+    private static Stream<Instant> changes(Expression expression, ZonedDateTime now) {
         return switch (expression) {
             case Expression.After(var start) -> Stream.of(start.plusMillis(1));
             case Expression.Before(var end) -> Stream.of(end);
             case Expression.During during -> Stream.concat(during.start().stream(),
-                    Dates.end(during).map(end -> end.plusMillis(1)).stream());
+                    Dates.end(during, now.getZone()).map(end -> end.plusMillis(1)).stream());
             case Expression.Calendar(var fields) -> fields.keySet().stream().map(DateRules::step)
-                    .map(unit -> now.truncatedTo(unit).plus(1, unit));
+                    .map(unit -> now.truncatedTo(unit).plus(1, unit).toInstant());
             case Expression.Combined(_, var parts) -> parts.stream().flatMap(part -> changes(part, now));
             case Expression.Defined _,Expression.NotDefined _,Expression.Compare _ -> Stream.empty();
             case Expression.OfAgent _,Expression.OfOperation _,Expression.Unread _ -> Stream.empty();

@@ -1,7 +1,7 @@
 package org.quorate.rules;
 
 import java.time.Instant;
-import java.time.ZoneOffset;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
@@ -14,27 +14,28 @@ import org.quorate.model.Expression.DateField;
 import org.quorate.model.Expression.DateUnit;
 import org.quorate.model.Expression.During;
 
-/** Evaluates date ranges and date specifications, in UTC. */
+/** Evaluates date ranges and date specifications, in the zone of the time that is given. */
 final class Dates {
 
     private Dates() {}
 
-    static boolean holds(During during, Instant now) {
+    static boolean holds(During during, ZonedDateTime time) {
+        var now = time.toInstant();
         if (during.start().isEmpty() && during.end().isEmpty()) {
             return false;
         }
         if (during.start().filter(now::isBefore).isPresent()) {
             return false;
         }
-        return end(during).filter(now::isAfter).isEmpty();
+        return end(during, time.getZone()).filter(now::isAfter).isEmpty();
     }
 
-    static Optional<Instant> end(During during) {
+    static Optional<Instant> end(During during, ZoneId zone) {
         if (during.end().isPresent() || during.duration().isEmpty()) {
             return during.end();
         }
         return during.start().map(start -> {
-            var end = start.atZone(ZoneOffset.UTC);
+            var end = start.atZone(zone);
             for (var part : during.duration().entrySet()) {
                 end = end.plus(part.getValue(), unit(part.getKey()));
             }
@@ -54,8 +55,7 @@ final class Dates {
         };
     }
 
-    static boolean holds(Calendar calendar, Instant now) {
-        ZonedDateTime time = now.atZone(ZoneOffset.UTC);
+    static boolean holds(Calendar calendar, ZonedDateTime time) {
         return calendar.fields().entrySet().stream()
                 .allMatch(field -> field.getValue().hold(time.get(field(field.getKey()))));
     }

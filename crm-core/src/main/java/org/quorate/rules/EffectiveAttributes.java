@@ -2,6 +2,7 @@ package org.quorate.rules;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -45,11 +46,11 @@ public final class EffectiveAttributes {
     }
 
     private final Configuration configuration;
-    private final Instant now;
+    private final ZonedDateTime now;
 
     public EffectiveAttributes(Configuration configuration, Instant now) {
         this.configuration = configuration;
-        this.now = now;
+        this.now = ClusterZone.at(configuration, now);
     }
 
     public Optional<Group> groupOf(ResourceId member) {

@@ -1,6 +1,6 @@
 package org.quorate.rules;
 
-import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ import org.quorate.model.Rule;
 import org.quorate.model.Score;
 import org.quorate.model.text.LeadingNumber;
 
-/** Evaluates rules and their scores, for a node and an instant. */
+/** Evaluates rules and their scores, for a node and a time in the {@link ClusterZone}. */
 public final class Rules {
 
     private static final Pattern NUMBER = Pattern
@@ -35,17 +35,17 @@ public final class Rules {
         };
     }
 
-    public static boolean holds(Rule rule, Facts facts, Instant now) {
+    public static boolean holds(Rule rule, Facts facts, ZonedDateTime now) {
         return holds(rule.expression(), facts, now);
     }
 
-    public static boolean holds(Expression expression, Facts facts, Instant now) {
+    public static boolean holds(Expression expression, Facts facts, ZonedDateTime now) {
         return switch (expression) {
             case Defined(var name) -> facts.attribute(name).isPresent();
             case NotDefined(var name) -> facts.attribute(name).isEmpty();
             case Compare compare -> holds(compare, facts);
-            case Expression.After(var start) -> now.isAfter(start);
-            case Expression.Before(var end) -> now.isBefore(end);
+            case Expression.After(var start) -> now.toInstant().isAfter(start);
+            case Expression.Before(var end) -> now.toInstant().isBefore(end);
             case Expression.During during -> Dates.holds(during, now);
             case Expression.Calendar calendar -> Dates.holds(calendar, now);
             case Expression.OfAgent of -> facts.agent().filter(agent -> agent.isOf(of)).isPresent();
@@ -72,7 +72,7 @@ public final class Rules {
     }
 
     /** The score of a location on a node. */
-    public static Score score(Preference preference, NodeFacts on, Instant now) {
+    public static Score score(Preference preference, NodeFacts on, ZonedDateTime now) {
         return switch (preference) {
             case Preference.OfNode(var node, var score) -> node.equals(on.node()) ? score : Score.ZERO;
             case Preference.ByRules(var rules) -> rules.stream().filter(rule -> holds(rule, on, now))

@@ -32,8 +32,17 @@ public record Access(boolean isAclConfirmed, SortedMap<String, Token> tokens, Op
         }
     }
 
-    /** A token, of which only the SHA-256 is kept. */
-    public record Token(Right right, String digest, String madeBy, Instant at) {}
+    /**
+     * A token, of which only the SHA-256 is kept.
+     *
+     * @param until when it expires, by the clock of the node that is asked; empty for never
+     */
+    public record Token(Right right, String digest, String madeBy, Instant at, Optional<Instant> until) {
+
+        public boolean hasExpired(Instant now) {
+            return until.filter(end -> !now.isBefore(end)).isPresent();
+        }
+    }
 
     /** A certificate as PEM text, and its sealed private key. */
     public record Authority(String certificate, String sealedKey) {}

@@ -3,6 +3,7 @@ package org.quorate.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,6 @@ class RulesTest {
     }
 
     private static boolean holds(Expression expression) {
-        return Rules.holds(expression, NODE, NOON);
+        return Rules.holds(expression, NODE, NOON.atZone(ZoneOffset.UTC));
     }
 }

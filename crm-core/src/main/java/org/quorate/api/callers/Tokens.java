@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -51,10 +52,11 @@ public final class Tokens {
     }
 
     /** An {@code acl_target} with the token's name narrows its right. */
-    public static Optional<Caller> holder(ClusterState state, String token) {
+    public static Optional<Caller> holder(ClusterState state, String token, Instant now) {
         var digest = digest(token);
         return state.cib().access().tokens().entrySet().stream()
-                .filter(each -> each.getValue().digest().equals(digest)).findFirst().map(found -> {
+                .filter(each -> each.getValue().digest().equals(digest) && !each.getValue().hasExpired(now))
+                .findFirst().map(found -> {
                     var own = Rights.of(found.getValue().right());
                     return new Caller(USER + found.getKey(), Acls.areEnforced(state)
                             ? new Acls(state.configuration(), AgentXml::selected).of(found.getKey(), Set.of())

@@ -1,5 +1,7 @@
 package org.quorate.api.routes;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,7 @@ import org.quorate.state.ownership.FeatureLevel;
 record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][\\w.-]{0,63}");
+    private static final Duration LONGEST_LIFE = Duration.ofDays(3650);
 
     /** What a commit and {@code health} say of the ACLs. */
     static List<Problem> warnings(Configuration configuration) {
@@ -54,13 +57,16 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
                         Json.list(access.tokens().entrySet(), each -> Json.object().put("name", each.getKey())
                                 .put("right", EnumWords.word(each.getValue().right()))
                                 .put("by", each.getValue().madeBy())
-                                .put("at", each.getValue().at().toString()).done()))
+                                .put("at", each.getValue().at().toString())
+                                .putUnlessEmpty("until",
+                                        each.getValue().until().map(Instant::toString).orElse(""))
+                                .done()))
                 .putUnlessEmpty("certificate",
                         access.authority().map(Access.Authority::certificate).orElse("")));
     }
 
     Reply grant(Call call) throws InterruptedException {
-        var body = call.body("v", "key", "client", "name", "right");
+        var body = call.body("v", "key", "client", "name", "right", "life");
         var name = body.text("name");
         var right = EnumWords.parse(Right.class, body.text("right")).filter(asked -> asked != Right.NONE);
         var problems = new ArrayList<Problem>();
@@ -71,14 +77,20 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
         if (right.isEmpty()) {
             problems.add(new Problem("right", "is read, operate or admin"));
         }
+        var life = body.maybe("life").map(JsonAt::duration);
+        if (life.filter(time -> time.toSeconds() < 1 || time.compareTo(LONGEST_LIFE) > 0).isPresent()) {
+            problems.add(new Problem("life", "is from 1s to 3650d; leave it out for a token that lasts"));
+        }
         if (!problems.isEmpty()) {
             throw new CallRefusal(Reply.INVALID, problems);
         }
+        life.ifPresent(_ -> requireUpgraded(control.state(), FeatureLevel.ZONES));
         var authority = control.state().cib().access().authority().orElseGet(control.keys()::newAuthority);
         var token = Tokens.make(authority);
         var effect = change(call, body, new Access.Grant(name,
                 new Access.Token(right.orElseThrow(), Tokens.digest(token),
-                        Audit.author(control, call.caller()), clock.instant()),
+                        Audit.author(control, call.caller()), clock.instant(),
+                        life.map(clock.instant()::plus)),
                 authority));
         if (effect instanceof CommandSubmitter.Effect.Before) {
             throw new CallRefusal(Reply.CONFLICT, "token " + name,

@@ -1,5 +1,7 @@
 package org.quorate.api.routes;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.quorate.api.callers.Oversized;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.hazards.DrbdGraces;
 import org.quorate.api.hazards.Hazards;
+import org.quorate.api.hazards.LocalHours;
 import org.quorate.api.hazards.PairChecks;
 import org.quorate.api.hazards.ResetTimes;
 import org.quorate.api.hazards.TiedSets;
@@ -81,6 +84,8 @@ final class EditValidation {
         warnings.addAll(added(before, after, AccessCalls::warnings));
         warnings.addAll(added(before, after, DrbdGraces::warnings));
         warnings.addAll(added(before, after, TiedSets::warnings));
+        warnings.addAll(added(before, after,
+                configuration -> LocalHours.warnings(configuration, ZoneId.systemDefault(), Instant.now())));
         warnings.addAll(added(before, after,
                 configuration -> UnprovenDevices.warnings(control.state(), configuration)));
         problems.addAll(added(before, after, WitnessChecks::problems));

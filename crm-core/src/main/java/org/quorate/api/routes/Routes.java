@@ -36,6 +36,7 @@ public final class Routes {
             "/v1/agent/command", "/v1/cluster/stop", "/v1/cluster/restart");
 
     private final ClusterControl control;
+    private final InstantSource clock;
     private final TreeMap<String, Route> routes = new TreeMap<>();
 
     /** Handles a call. It may block for as long as the call's timeouts allow. */
@@ -48,21 +49,22 @@ public final class Routes {
     /** @param right the least. {@link CommandSubmitter} then checks each change by itself */
     record Route(String method, Right right, Answering answering) {}
 
-    private Routes(ClusterControl control) {
+    private Routes(ClusterControl control, InstantSource clock) {
         this.control = control;
+        this.clock = clock;
     }
 
     public static Routes of(ClusterControl control, InstantSource clock) {
-        var routes = new Routes(control);
+        var routes = new Routes(control, clock);
         var waiting = new Waiting(new CommandSubmitter(control), new Watch(control));
         var edits = new EditCalls(control, clock, waiting.submitting());
-        routes.addReading(clock, waiting, edits);
-        routes.addOperating(clock, waiting, edits);
-        routes.addAdministering(clock, waiting, edits);
+        routes.addReading(waiting, edits);
+        routes.addOperating(waiting, edits);
+        routes.addAdministering(waiting, edits);
         return routes;
     }
 
-    private void addReading(InstantSource clock, Waiting waiting, EditCalls edits) {
+    private void addReading(Waiting waiting, EditCalls edits) {
         var queries = new QueryCalls(control, clock, waiting.watch());
         var outlooks = new Outlooks(control);
         var outlook = new OutlookCalls(control, clock, outlooks);
@@ -88,7 +90,7 @@ public final class Routes {
         new HistoryCalls(control, control.history(), clock).addTo(this);
     }
 
-    private void addOperating(InstantSource clock, Waiting waiting, EditCalls edits) {
+    private void addOperating(Waiting waiting, EditCalls edits) {
         var resources = new ResourceCalls(control, clock, waiting);
         post("/v1/edit", Right.OPERATE, edits::edit);
         post("/v1/undo", Right.OPERATE, new UndoCall(control, edits)::answer);
@@ -101,7 +103,7 @@ public final class Routes {
                 new NodeCalls(control, clock, waiting.submitting())::attributes);
     }
 
-    private void addAdministering(InstantSource clock, Waiting waiting, EditCalls edits) {
+    private void addAdministering(Waiting waiting, EditCalls edits) {
         var secrets = new SecretCalls(control, clock, edits);
         var nodes = new NodeCalls(control, clock, waiting.submitting());
         var voters = new VoterCalls(control, clock, waiting);
@@ -142,7 +144,7 @@ public final class Routes {
     }
 
     public Optional<Caller> holder(String token) {
-        return Tokens.holder(control.state(), token);
+        return Tokens.holder(control.state(), token, clock.instant());
     }
 
     /** Turns every failure into a reply. */

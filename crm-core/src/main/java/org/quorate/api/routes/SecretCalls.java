@@ -16,18 +16,17 @@ import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.situation.Rewriting;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Parameter;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
-import org.quorate.model.edit.ConfigurationEdit.PutResource;
+import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.Sealable;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.text.Printable;
 import org.quorate.model.text.Suggestion;
 import org.quorate.state.ClusterState;
-import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
 
-/** The calls that seal, unseal and show parameters. */
+/** The calls that seal, unseal and show the values of resources and alerts. */
 final class SecretCalls {
 
     /** How long to wait for the nodes to confirm that they have applied a change. */
@@ -58,12 +57,12 @@ final class SecretCalls {
         if (asked == Doing.SHOW || asked == Doing.CHECK) {
             var parameter = parameter(control.state(), body);
             if (asked == Doing.SHOW) {
-                Audit.record(control, call, "a secret is shown: " + path(parameter));
+                Audit.record(control, call, "a secret is shown: " + parameter.path());
             }
             return asked == Doing.SHOW ? shown(parameter) : reply(call, checked(parameter), arrival);
         }
         var key = Call.key(body);
-        var origin = new Origin(call.caller().user(), control.view().node().value(), body.text("client", ""));
+        var origin = call.origin(control.view().node(), body);
         for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
             var state = control.state();
             if (state.keys().holds(key)) {
@@ -72,11 +71,11 @@ final class SecretCalls {
             var parameter = parameter(state, body);
             var doing = asked == Doing.SET && isInClear(parameter, body.text("value")) ? Doing.STASH : asked;
             var changed = changed(parameter, doing, body);
-            if (changed.equals(parameter.resource())) {
+            if (changed.equals(parameter.rewritten(same -> same))) {
                 return reply(call, Reply.fields().put("unnecessary", true), arrival);
             }
-            var change = new EditCalls.Change(call.caller(), key, List.of(new PutResource(changed)), origin,
-                    "resource secret " + changed.id() + " " + EnumWords.word(doing)
+            var change = new EditCalls.Change(call.caller(), key, List.of(changed), origin,
+                    "resource secret " + body.text("resource") + " " + EnumWords.word(doing)
                             + " " + parameter.name());
             var effect = doing == Doing.STASH || doing == Doing.UNSTASH
                     ? edits.rewrite(state.cib(), change,
@@ -104,29 +103,29 @@ final class SecretCalls {
                 .put("sealed", Json.texts(body.list("seal", value -> vault.seal(value.text())))));
     }
 
-    private static Parameter parameter(ClusterState state, JsonAt body) {
+    private static Sealable parameter(ClusterState state, JsonAt body) {
         var id = body.text("resource");
-        var resources = state.configuration().resources();
-        var resource = resources.stream().filter(each -> each.id().value().equals(id)).findFirst()
-                .orElseThrow(() -> new CallRefusal(Reply.NOT_FOUND, "resource " + id,
-                        "there is no resource '" + id + "'" + Suggestion.hint(id,
-                                resources.stream().map(each -> each.id().value()).toList())));
-        return Parameter.of(resource, body.text("parameter"))
-                .orElseThrow(() -> new CallRefusal(Reply.CONFLICT, "resource " + id,
-                        "it has no agent; parameters are those of its members"));
+        var ids = state.configuration().resources().stream().map(each -> each.id().value()).toList();
+        return Sealable.in(state.configuration(), id, body.text("parameter"))
+                .orElseThrow(() -> ids.contains(id)
+                        ? new CallRefusal(Reply.CONFLICT, "resource " + id,
+                                "it has no agent; parameters are those of its members")
+                        : new CallRefusal(Reply.NOT_FOUND, "resource " + id,
+                                "there is no resource '" + id + "'" + Suggestion.hint(id, ids)));
     }
 
-    private static String path(Parameter parameter) {
-        return "resource " + parameter.resource().id() + " params " + parameter.name();
-    }
-
-    private Resource changed(Parameter parameter, Doing doing, JsonAt body) {
+    private ConfigurationEdit changed(Sealable parameter, Doing doing, JsonAt body) {
         if (doing == Doing.SET) {
             var value = body.text("value");
             var now = parameter.values();
             boolean isSo = !now.isEmpty()
                     && now.stream().allMatch(each -> vault.open(each).equals(Optional.of(value)));
-            return isSo ? parameter.resource() : parameter.set(sealed(parameter, value));
+            return isSo
+                    ? parameter.rewritten(same -> same)
+                    : parameter.set(sealed(parameter, value))
+                            .orElseThrow(() -> new CallRefusal(Reply.CONFLICT, parameter.path(),
+                                    "has " + now.size() + " values, and set replaces exactly one; write it "
+                                            + "into the alert first, with any text"));
         }
         isSet(parameter);
         return switch (doing) {
@@ -135,22 +134,22 @@ final class SecretCalls {
             case UNSTASH -> parameter
                     .rewritten(value -> Secrets.isSealed(value) ? opened(parameter, value) : value);
             case DELETE -> parameter.removed();
-            case SET, SHOW, CHECK -> parameter.resource();
+            case SET, SHOW, CHECK -> parameter.rewritten(same -> same);
         };
     }
 
     /** Whether the configuration has this value in clear, so that setting it only seals it. */
-    private static boolean isInClear(Parameter parameter, String value) {
+    private static boolean isInClear(Sealable parameter, String value) {
         return !parameter.values().isEmpty() && parameter.values().stream().allMatch(value::equals);
     }
 
-    private static void isSet(Parameter parameter) {
+    private static void isSet(Sealable parameter) {
         if (parameter.values().isEmpty()) {
-            throw new CallRefusal(Reply.NOT_FOUND, path(parameter), "is not set");
+            throw new CallRefusal(Reply.NOT_FOUND, parameter.path(), "is not set");
         }
     }
 
-    private String sealed(Parameter parameter, String value) {
+    private String sealed(Sealable parameter, String value) {
         var fault = !Secrets.isForAgentAlone(parameter.name())
                 ? "the cluster reads it itself, so it cannot be a secret"
                 : value.isEmpty()
@@ -158,31 +157,31 @@ final class SecretCalls {
                         : Secrets.isSealed(value)
                                 ? "'" + Secrets.SEALED + "' is the prefix of sealed values; give the "
                                         + "value itself"
-                                : unfit(parameter.resource(), value);
+                                : unfit(parameter, value);
         if (!fault.isEmpty()) {
-            throw new CallRefusal(Reply.INVALID, path(parameter), fault);
+            throw new CallRefusal(Reply.INVALID, parameter.path(), fault);
         }
         return vault.seal(value);
     }
 
     /** Checks the clear value. The usual checks see only the sealed one. */
-    private static String unfit(Resource resource, String value) {
+    private static String unfit(Sealable parameter, String value) {
         if (!Printable.isText(value)) {
             return "the value has a control character; only tabs and line feeds may be in values";
         }
-        boolean isOfFenceDevice = resource instanceof Resource.Primitive primitive
-                && primitive.isFenceDevice();
+        boolean isOfFenceDevice = parameter instanceof Sealable.OfResource(var own)
+                && own.resource() instanceof Resource.Primitive primitive && primitive.isFenceDevice();
         return isOfFenceDevice && value.strip().contains("\n")
                 ? "has more than one line, and a fence agent reads one line per parameter"
                 : "";
     }
 
-    private String opened(Parameter parameter, String sealed) {
-        return vault.open(sealed).orElseThrow(() -> new CallRefusal(Reply.CONFLICT, path(parameter),
+    private String opened(Sealable parameter, String sealed) {
+        return vault.open(sealed).orElseThrow(() -> new CallRefusal(Reply.CONFLICT, parameter.path(),
                 "was sealed in another cluster, or changed since; set it again"));
     }
 
-    private Reply shown(Parameter parameter) {
+    private Reply shown(Sealable parameter) {
         isSet(parameter);
         var value = parameter.values().getFirst();
         return Reply.ok(Secrets.isSealed(value)
@@ -190,11 +189,11 @@ final class SecretCalls {
                 : Reply.fields().put("value", value).put("clear", true));
     }
 
-    private Json.Fields checked(Parameter parameter) {
+    private Json.Fields checked(Sealable parameter) {
         isSet(parameter);
         for (var value : parameter.values()) {
             if (!Secrets.isSealed(value)) {
-                throw new CallRefusal(Reply.CONFLICT, path(parameter),
+                throw new CallRefusal(Reply.CONFLICT, parameter.path(),
                         "is not a secret: it is stored in the configuration as plain text; stash it");
             }
             opened(parameter, value);

@@ -3,11 +3,14 @@ package org.quorate.daemon.journal;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.quorate.codec.ExtrasJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.model.AlertValue;
 import org.quorate.model.Configuration;
 import org.quorate.model.SealedValues;
 import org.quorate.model.Secrets;
@@ -21,12 +24,14 @@ final class SecretScrub implements Journal.Rewrite {
     private static final Set<String> PROSE = Set.of("message", "text", "output", "why", "comments");
 
     private final List<SealedValues.Place> sealed;
+    private final List<AlertValue> ofAlerts;
     /** The clear values that were found so far. */
     private final Set<String> clear = new TreeSet<>();
 
     SecretScrub(Configuration before, Configuration after) {
         var known = new HashSet<>(SealedValues.of(before));
         sealed = SealedValues.of(after).stream().filter(place -> !known.contains(place)).toList();
+        ofAlerts = SealedValues.ofAlerts(after);
     }
 
     boolean isNeeded() {
@@ -55,6 +60,10 @@ final class SecretScrub implements Journal.Rewrite {
         if (!(value instanceof Json.Obj(var fields))) {
             return value;
         }
+        if (!ofAlerts.isEmpty() && Json.text("alerts").equals(fields.get("element"))) {
+            return ExtrasJson
+                    .json(AlertValue.rewritten(ExtrasJson.foreign(JsonAt.root(value)), this::ofAlert));
+        }
         var owner = Stream.of("primitive", "template", "group", "clone", "ms")
                 .flatMap(kind -> fields.get(kind) instanceof Json.Text(var id) ? Stream.of(id) : Stream.of())
                 .findFirst().orElse(resource);
@@ -62,6 +71,14 @@ final class SecretScrub implements Journal.Rewrite {
         fields.forEach((name, inner) -> result.put(name,
                 field.equals("values") ? parameter(resource, name, inner) : scrubbed(name, inner, owner)));
         return result.done();
+    }
+
+    private Optional<String> ofAlert(AlertValue old) {
+        var text = old.sealedAsIn(ofAlerts);
+        if (!text.equals(old.value())) {
+            clear.add(old.value());
+        }
+        return Optional.of(text);
     }
 
     private Json parameter(String resource, String name, Json value) {

@@ -2,17 +2,16 @@ package org.quorate.daemon.keys;
 
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.quorate.decision.situation.Rewriting;
-import org.quorate.model.Parameter;
-import org.quorate.model.Resource;
-import org.quorate.model.ResourceId;
 import org.quorate.model.SealedValues;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.Sealable;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
@@ -23,36 +22,32 @@ final class Resealing {
     private Resealing() {}
 
     /**
-     * Empty if no parameter needs it.
+     * Empty if no value needs it.
      *
      * @param again gives a value's new text, if it needs one
      */
     static Optional<Command> of(ClusterState state, Function<String, Optional<String>> again, Origin origin,
             Instant now) {
         var before = state.configuration();
-        var changed = new LinkedHashMap<ResourceId, Resource>();
-
+        var after = before;
+        // Each edit puts a whole object, so the last one for it holds the earlier ones.
+        var edits = new LinkedHashMap<String, ConfigurationEdit>();
         for (var place : SealedValues.of(before)) {
-            var parameter = before.resource(place.resource())
-                    .flatMap(resource -> Parameter.of(changed.getOrDefault(resource.id(), resource),
-                            place.name()))
-                    .filter(found -> found.values().contains(place.value()));
-            var text = parameter.flatMap(_ -> again.apply(place.value()));
-            if (text.isPresent()) {
-                changed.put(place.resource(), parameter.orElseThrow()
-                        .rewritten(value -> value.equals(place.value()) ? text.get() : value));
-
+            var edit = Sealable.in(after, place.resource().value(), place.name())
+                    .filter(found -> found.values().contains(place.value()))
+                    .flatMap(found -> again.apply(place.value())
+                            .map(text -> found
+                                    .rewritten(value -> value.equals(place.value()) ? text : value)));
+            if (edit.isPresent() && ConfigurationEdits.apply(after,
+                    List.of(edit.get())) instanceof EditResult.Edited(var edited)) {
+                edits.putLast(place.resource().value(), edit.get());
+                after = edited;
             }
         }
-        var edits = changed.values().stream().<ConfigurationEdit>map(ConfigurationEdit.PutResource::new)
-                .toList();
-        return !edits.isEmpty()
-                && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
-                        ? Optional.of(
-                                new Command.EditConfiguration("seal-again-" + UUID.randomUUID(), now, origin,
-                                        "seal again under the new "
-                                                + "key",
-                                        state.cib().version(), edits, Rewriting.of(state, after, now)))
-                        : Optional.empty();
+        return edits.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Command.EditConfiguration("seal-again-" + UUID.randomUUID(), now, origin,
+                        "seal again under the new key", state.cib().version(), List.copyOf(edits.values()),
+                        Rewriting.of(state, after, now)));
     }
 }

@@ -16,6 +16,7 @@ import org.quorate.model.Resource.Primitive;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.WitnessAgents;
+import org.quorate.rules.ClusterZone;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.FabricFencing;
 import org.quorate.rules.NodeFacts;
@@ -134,7 +135,8 @@ final class FenceDevices {
     boolean isBanned(ResourceId device, NodeFacts by) {
         return configuration.constraints().stream()
                 .anyMatch(constraint -> constraint instanceof Constraint.Location location
-                        && location.resource().equals(device) && Rules.score(location.preference(), by, now)
+                        && location.resource().equals(device)
+                        && Rules.score(location.preference(), by, ClusterZone.at(configuration, now))
                                 .isMinusInfinite());
     }
 }

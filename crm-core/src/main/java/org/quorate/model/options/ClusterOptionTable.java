@@ -12,6 +12,7 @@ import org.quorate.model.OptionKind.Text;
 import org.quorate.model.OptionKind.Time;
 import org.quorate.model.OptionKind.Truth;
 import org.quorate.model.OptionKind.Whole;
+import org.quorate.model.OptionKind.Zone;
 
 /** The table of cluster options. */
 final class ClusterOptionTable {
@@ -28,6 +29,8 @@ final class ClusterOptionTable {
                     "Whether one of two voters may fence the other and go on alone; on in a new cluster"),
             new Option(UnfencedPair.OPTION, List.of(), new Truth(), "",
                     "Whether two nodes with fencing off and no-quorum-policy=ignore take over without proof"),
+            new Option(Zone.OPTION, List.of(), new Zone(), "UTC",
+                    "The time zone in which the date specs of rules are read"),
             new Option("dc-version", List.of(), new Text(), "",
                     "Set by the cluster: the version of the DC"),
             new Option("cluster-infrastructure", List.of(), new Text(), "",

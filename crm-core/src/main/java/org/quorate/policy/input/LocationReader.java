@@ -53,7 +53,7 @@ final class LocationReader {
         var lifetimes = constraint.children("lifetime");
         var rules = new RuleUnpacker(references);
         return lifetimes.stream().allMatch(lifetime -> lifetime.children("rule").stream()
-                .anyMatch(rule -> Rules.holds(rules.rule(rule), ResourceFacts.none(), cluster.now())));
+                .anyMatch(rule -> Rules.holds(rules.rule(rule), ResourceFacts.none(), sets.now())));
     }
 
     private List<Target> targets(Element constraint) {
@@ -147,7 +147,7 @@ final class LocationReader {
             var rule = same == null ? reader(target, node).rule(xml) : same;
             same = looksUpValues(xml) ? null : rule;
             var facts = ResourceFacts.of(resource.xml(), node);
-            if (Rules.holds(rule, facts, cluster.now())) {
+            if (Rules.holds(rule, facts, sets.now())) {
                 scores.put(node, Rules.score(rule, facts));
             }
         }

@@ -1,13 +1,16 @@
 package org.quorate.policy.input;
 
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
 import org.quorate.model.NvSet;
+import org.quorate.model.OptionKind;
 import org.quorate.model.Score;
 import org.quorate.rules.AttributeSets;
+import org.quorate.rules.ClusterZone;
 import org.quorate.rules.Facts;
 
 /**
@@ -18,14 +21,22 @@ public final class NvSets {
 
     private final References references;
     private final RuleUnpacker rules;
-    private final Instant now;
+    private final ZonedDateTime now;
     private final boolean isOfQuorate;
 
     public NvSets(Cib cib, Instant now) {
         references = new References(cib);
         rules = new RuleUnpacker(references);
-        this.now = now;
+        this.now = ClusterZone.at(cib.section("crm_config").children().stream()
+                .filter(set -> set.children("rule").isEmpty()).flatMap(set -> set.children("nvpair").stream())
+                .filter(pair -> pair.attribute("name", "").equals(OptionKind.Zone.OPTION)).findFirst()
+                .flatMap(pair -> pair.attribute("value")), now);
         isOfQuorate = cib.isOfQuorate();
+    }
+
+    /** The time of the decision, in the cluster's zone. */
+    ZonedDateTime now() {
+        return now;
     }
 
     /** The values that an owner's sets of that kind (such as {@code meta_attributes}) give. */

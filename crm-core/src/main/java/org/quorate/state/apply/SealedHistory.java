@@ -3,7 +3,9 @@ package org.quorate.state.apply;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.model.AlertValue;
 import org.quorate.model.Configuration;
+import org.quorate.model.OpaqueElement;
 import org.quorate.model.Parameter;
 import org.quorate.model.Resource;
 import org.quorate.model.SealedValues;
@@ -12,6 +14,7 @@ import org.quorate.model.Secrets;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.Sealable;
 import org.quorate.state.ConfigurationChange;
 
 /** Replaces the clear text of newly sealed values in the configuration history with the sealed text. */
@@ -19,9 +22,11 @@ final class SealedHistory {
 
     private final Configuration before;
     private final List<Place> sealed;
+    private final List<AlertValue> ofAlerts;
 
-    private SealedHistory(Configuration before, List<Place> sealed) {
+    private SealedHistory(Configuration before, Configuration after, List<Place> sealed) {
         this.before = before;
+        ofAlerts = SealedValues.ofAlerts(after);
         this.sealed = sealed;
     }
 
@@ -35,7 +40,7 @@ final class SealedHistory {
         var sealed = SealedValues.of(after).stream().filter(place -> !known.contains(place)).toList();
         return sealed.isEmpty()
                 ? history
-                : history.stream().map(new SealedHistory(before, sealed)::without).toList();
+                : history.stream().map(new SealedHistory(before, after, sealed)::without).toList();
     }
 
     private ConfigurationChange without(ConfigurationChange change) {
@@ -48,14 +53,16 @@ final class SealedHistory {
     }
 
     private List<String> inClear(Place place) {
-        return before.resource(place.resource()).flatMap(resource -> Parameter.of(resource, place.name()))
-                .map(Parameter::values).orElse(List.of()).stream()
-                .filter(value -> !Secrets.isSealed(value)).toList();
+        return Sealable.in(before, place.resource().value(), place.name()).map(Sealable::values)
+                .orElse(List.of()).stream().filter(value -> !Secrets.isSealed(value)).toList();
     }
 
     private ConfigurationEdit without(ConfigurationEdit edit) {
         if (edit instanceof ConfigurationEdit.PutResource(var resource)) {
             return new ConfigurationEdit.PutResource(without(resource));
+        }
+        if (edit instanceof ConfigurationEdit.PutForeign(var element)) {
+            return new ConfigurationEdit.PutForeign(without(element));
         }
         return edit instanceof ConfigurationEdit.Replace(var whole)
                 ? new ConfigurationEdit.Replace(without(whole))
@@ -68,8 +75,13 @@ final class SealedHistory {
                 .<ConfigurationEdit>map(resource -> new ConfigurationEdit.PutResource(without(resource)))
                 .toList();
         return ConfigurationEdits.apply(whole, edits) instanceof EditResult.Edited(var edited)
-                ? edited
+                ? edited.withExtras(edited.extras()
+                        .withElements(edited.extras().elements().stream().map(this::without).toList()))
                 : whole;
+    }
+
+    private OpaqueElement without(OpaqueElement section) {
+        return AlertValue.rewritten(section, old -> Optional.of(old.sealedAsIn(ofAlerts)));
     }
 
     private Resource without(Resource resource) {

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Instances;
+import org.quorate.model.OptionKind;
 import org.quorate.model.SealedValues;
 import org.quorate.model.WitnessAgents;
 import org.quorate.model.validation.FirstLevel;
@@ -56,8 +57,11 @@ public final class FeatureLevel {
     /** Longer graces for an announced freeze. */
     public static final int FREEZES = 16;
 
+    /** The cluster's time zone, tokens that expire, and sealed values of alerts. */
+    public static final int ZONES = 17;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = FREEZES;
+    public static final int NEWEST = ZONES;
 
     private FeatureLevel() {}
 
@@ -86,6 +90,11 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (of(state) >= ZONES && (needsZones(state.configuration())
+                || state.cib().access().tokens().values().stream()
+                        .anyMatch(one -> one.until().isPresent()))) {
+            return ZONES;
+        }
         if (Freezes.areInUse(state)) {
             return FREEZES;
         }
@@ -109,10 +118,18 @@ public final class FeatureLevel {
 
     /** The level that a configuration requires of every node. */
     public static int neededFor(Configuration configuration) {
+        if (needsZones(configuration)) {
+            return ZONES;
+        }
         if (WitnessAgents.in(configuration).stream().anyMatch(one -> one.agent().equals(WitnessAgents.OWN))) {
             return WITNESS;
         }
         return hasPlugin(configuration) ? GLUE_PLUGINS : neededForResources(configuration);
+    }
+
+    private static boolean needsZones(Configuration configuration) {
+        return configuration.property(OptionKind.Zone.OPTION).isPresent()
+                || !SealedValues.ofAlerts(configuration).isEmpty();
     }
 
     private static boolean hasPlugin(Configuration configuration) {

@@ -3,6 +3,7 @@ package org.quorate.api.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.access.Rights;
 import org.quorate.api.callers.Caller;
+import org.quorate.api.callers.Tokens;
 import org.quorate.api.http.HttpRequest;
 import org.quorate.api.http.Reply;
 import org.quorate.api.http.RoutesFixture;
@@ -91,5 +93,31 @@ class RightsOfRoutesTest extends RoutesFixture {
     @Test
     void aBadGrantNamesAllItsProblems() {
         assertThat(problems(post("/v1/access/grant", "{\"name\": \"<b>\", \"right\": \"root\"}"))).hasSize(2);
+    }
+
+    @Test
+    void aTokenWithALifeExpires() {
+        var token = json(post("/v1/access/grant",
+                "{\"name\": \"bob\", \"right\": \"read\", \"life\": \"1h\"}")).text("token");
+        var until = json(get("/v1/access")).field("tokens").items().getFirst().field("until").instant();
+
+        assertThat(until).isAfter(Instant.now().plusSeconds(3000));
+        assertThat(Tokens.holder(control.state(), token, until.minusMillis(1))).isPresent();
+        assertThat(Routes.of(control, () -> until).holder(token)).isEmpty();
+    }
+
+    @Test
+    void anOperatorStartsAResourceWithPacemakersCommand() {
+        commit("primitive app ocf:quorate:Dummy op monitor interval=5s");
+        post("/v1/edit", """
+                {"edits": [{"edit": "set-meta", "resource": "app", "name": "target-role",
+                 "value": "Stopped"}]}""");
+
+        var reply = as(Right.OPERATE, "POST", "/v1/agent/command", """
+                {"command": "crm_resource",
+                 "arguments": ["-r", "app", "-m", "-p", "target-role", "-v", "Started"]}""");
+
+        assertThat(json(reply).whole("exit", -1)).as(reply.body().line()).isZero();
+        assertThat(control.state().cib().version()).isEqualTo(3);
     }
 }

@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.RecordedStory;
+import org.quorate.language.AgentKnowledge;
+import org.quorate.language.CrmLanguage;
 import org.quorate.model.Parameter;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Story;
@@ -239,6 +241,21 @@ class HistoryStoreTest {
 
         assertThat(onDisk()).doesNotContain("hunter22");
         assertThat(store.stateAt(past.now.minusMillis(1))).isPresent();
+    }
+
+    @Test
+    void aStateThatWasReadBeforeDoesNotKeepAnAlertsRecipientThatIsSealedLater() throws IOException {
+        var alert = "alert chat /bin/true to ";
+        past.commit("", CrmLanguage.parse(alert + "hunter22", AgentKnowledge.NONE).edits().getFirst());
+        long index = past.entries.getLast().index();
+        var store = run(0);
+        assertThat(store.stateAfter(index).orElseThrow().toString()).contains("hunter22");
+
+        past.commit("stash", CrmLanguage.parse(alert + "sealed:abc", AgentKnowledge.NONE).edits().getFirst());
+        store.record(past.entries.getLast(), 0);
+
+        assertThat(store.stateAfter(index).orElseThrow().toString()).doesNotContain("hunter22");
+        assertThat(onDisk()).doesNotContain("hunter22");
     }
 
     private String onDisk() throws IOException {

@@ -1,5 +1,6 @@
 package org.quorate.crmsh.commands.cluster;
 
+import java.time.Instant;
 import java.util.List;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -23,7 +24,8 @@ public record AccessLevel(Session session) implements Level {
     @Override
     public List<ShellCommand> commands() {
         return List.of(ShellCommand.of("list", "", Arity.NONE, this::list).withJson(),
-                ShellCommand.of("grant", "<name> read|operate|admin", Arity.of(2, 2), this::grant).withJson(),
+                ShellCommand.of("grant", "<name> read|operate|admin [<time>]", Arity.of(2, 3), this::grant)
+                        .withJson(),
                 ShellCommand.of("revoke", "<name>", Arity.of(1, 1), this::revoke),
                 ShellCommand.of("certificate", "", Arity.NONE, this::certificate).withJson(),
                 ShellCommand.of("enforce", "", Arity.NONE, _ -> enforce()));
@@ -51,14 +53,20 @@ public record AccessLevel(Session session) implements Level {
         tokens.forEach(token -> session.say("  " + StatusPage.padded(token.text("name"), width) + "  "
                 + StatusPage.padded(token.text("right"), "operate".length())
                 + "  made " + TimeWords.local().text(token.field("at").instant()) + " by "
-                + token.text("by")));
+                + token.text("by")
+                + token.maybe("until").map(JsonAt::instant).map(AccessLevel::end).orElse("")));
+    }
+
+    private static String end(Instant until) {
+        return (until.isAfter(Instant.now()) ? "; expires " : "; EXPIRED ") + TimeWords.local().text(until);
     }
 
     /** Only the token goes to standard output, so that a script can take it. */
     private void grant(Arguments arguments) {
         var right = arguments.choice(1, "read", "operate", "admin");
         var token = session.api()
-                .post("/v1/access/grant", Json.object().put("name", arguments.text(0)).put("right", right))
+                .post("/v1/access/grant", Json.object().put("name", arguments.text(0)).put("right", right)
+                        .putUnlessEmpty("life", arguments.maybe(2).orElse("")))
                 .text("token");
         if (arguments.wantsJson()) {
             session.say("token", Json.text(token));

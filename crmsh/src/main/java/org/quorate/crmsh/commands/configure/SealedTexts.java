@@ -1,11 +1,10 @@
 package org.quorate.crmsh.commands.configure;
 
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
@@ -15,12 +14,12 @@ import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.model.Configuration;
-import org.quorate.model.Parameter;
 import org.quorate.model.Problem;
-import org.quorate.model.Resource;
-import org.quorate.model.ResourceId;
 import org.quorate.model.SealedValues;
 import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.edit.ConfigurationEdits;
+import org.quorate.model.edit.EditResult;
+import org.quorate.model.edit.Sealable;
 
 /** Carries the sealed values of a configuration from one cluster to another. */
 public record SealedTexts(Session session) {
@@ -81,17 +80,20 @@ public record SealedTexts(Session session) {
             throw Refusal.of(problems);
         }
         session.warn(problems);
-        var changed = new LinkedHashMap<ResourceId, Resource>();
+        var edits = new ArrayList<ConfigurationEdit>();
+        var rest = loaded;
         for (var place : foreign) {
-            var before = present.resource(place.resource())
-                    .flatMap(resource -> Parameter.of(resource, place.name()))
-                    .flatMap(parameter -> parameter.values().stream().findFirst());
-            Optional.ofNullable(changed.get(place.resource())).or(() -> loaded.resource(place.resource()))
-                    .flatMap(resource -> Parameter.of(resource, place.name()))
-                    .ifPresent(parameter -> changed.put(place.resource(),
-                            before.map(value -> parameter.rewritten(_ -> value))
-                                    .orElseGet(parameter::removed)));
+            var id = place.resource().value();
+            var before = Sealable.in(present, id, place.name())
+                    .flatMap(found -> found.values().stream().findFirst());
+            var edit = Sealable.in(rest, id, place.name())
+                    .map(found -> before.map(value -> found.rewritten(_ -> value)).orElseGet(found::removed));
+            if (edit.isPresent() && ConfigurationEdits.apply(rest,
+                    List.of(edit.get())) instanceof EditResult.Edited(var edited)) {
+                edits.add(edit.get());
+                rest = edited;
+            }
         }
-        return changed.values().stream().<ConfigurationEdit>map(ConfigurationEdit.PutResource::new).toList();
+        return edits;
     }
 }
