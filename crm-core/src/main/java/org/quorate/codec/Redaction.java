@@ -23,7 +23,8 @@ public final class Redaction {
             "comments", "says", "lines", "xml", "cib", "diff", "label");
     private static final Pattern PAIR = Pattern
             .compile(
-                    "(?<![\\w.-])(?:set +([\\w.-]+) +|([\\w.-]+)=)(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*'|\\S+)");
+                    "(?<![\\w.-])(?:set +([\\w.-]+) +|([\\w.-]+)=)"
+                            + "(\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*'|\\S+)");
     private static final Pattern LOGIN = Pattern.compile("(://[^\\s:/@]*:)[^\\s/@]+@");
 
     /** How many levels of values within values are searched. */

@@ -16,7 +16,7 @@ import org.quorate.api.http.RoutesFixture;
 import org.quorate.codec.Json;
 import org.quorate.state.Access.Right;
 
-/** A password is planted in each place that takes text, and every route that a reader may call is searched. */
+/** A password is planted in each place that takes text, and every route of a reader is searched. */
 class PlantedPasswordTest extends RoutesFixture {
 
     private static final String PASSWORD = "geheimnis";
