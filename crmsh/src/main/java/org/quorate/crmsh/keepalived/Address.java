@@ -51,10 +51,15 @@ record Address(Word word, String ip, String length, String device, String label,
                 .forEach(name -> findings.leaveOut(line.keyword(),
                         "'" + name + "' of " + parts[0] + " is left out: the address agents have no such"
                                 + " option"));
-        return Optional.of(new Address(line.keyword(), parts[0],
-                parts.length > 1 ? parts[1] : Integer.toString(width), said.getOrDefault("dev", ""),
-                said.getOrDefault("label", ""),
-                said.getOrDefault("brd", said.getOrDefault("broadcast", "")),
+        var broadcast = said.getOrDefault("brd", said.getOrDefault("broadcast", ""));
+        int length = parts.length > 1 ? Integer.parseInt(parts[1]) : width;
+        if (length < width && IpAddress.parse(broadcast)
+                .filter(given -> given.bits().not().getLowestSetBit() < width - length).isPresent()) {
+            findings.leaveOut(line.keyword(), "the broadcast address " + broadcast + " is a host's in a /"
+                    + length + ", and a node with " + parts[0] + " cannot reach that host; leave it out");
+        }
+        return Optional.of(new Address(line.keyword(), parts[0], Integer.toString(length),
+                said.getOrDefault("dev", ""), said.getOrDefault("label", ""), broadcast,
                 said.getOrDefault("scope", "")));
     }
 

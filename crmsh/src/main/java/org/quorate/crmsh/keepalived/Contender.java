@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
@@ -65,7 +66,22 @@ record Contender(NodeName node, int priority, boolean isFirst, OptionalInt delay
             }
             possible.addAll(possible.stream().map(sum -> sum + one.change()).toList());
         }
-        return possible;
+        return possible.stream().map(this::limited).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Only the owner has 255, and no node has less than 1. */
+    int limited(int sum) {
+        return priority == OWNER ? OWNER : Math.clamp(sum, 1, OWNER - 1);
+    }
+
+    /** Its score before any weight. The owner's is above every other node's with all its bonuses. */
+    int base(List<Contender> all) {
+        return priority < OWNER
+                ? priority
+                : all.stream().filter(other -> other.priority < OWNER)
+                        .mapToInt(other -> other.priority + 1
+                                + other.tracked.stream().mapToInt(one -> Math.max(0, one.change())).sum())
+                        .reduce(OWNER, Math::max);
     }
 
     boolean canOutrank(Contender other) {

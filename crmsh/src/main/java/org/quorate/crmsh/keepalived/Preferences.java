@@ -75,13 +75,21 @@ final class Preferences {
             drafts.setMeta(first, "resource-stickiness", Integer.toString(HOLDER_AMONG_EQUALS));
         }
         for (var contender : contenders) {
-            int score = contender.priority() * scale
+            int score = contender.base(contenders) * scale
                     + (scale == TENFOLD && contender.equals(favourite) ? 1 : 0);
             drafts.add(new Constraint.Location(drafts.id(resource + "-on-" + contender.node()), resource,
                     new Preference.OfNode(contender.node(), new Score(score))));
         }
         drafts.confine(resource, contenders.stream().map(Contender::node).toList());
         addTrackingRules(resource);
+        for (var contender : contenders) {
+            var rules = PriorityLimits.of(contender, contenders,
+                    one -> checks.of(one.times(scale), contender.node()), scale);
+            if (!rules.isEmpty()) {
+                drafts.add(new Constraint.Location(drafts.id(resource + "-limit-" + contender.node()),
+                        resource, new Preference.ByRules(rules)));
+            }
+        }
     }
 
     /**

@@ -33,7 +33,10 @@ final class ScriptCommands {
                     "a shell runs this command, as under keepalived 1; keepalived 2 passes '"
                             + operator.get() + "' to the program as an argument");
         }
-        return command.text().strip();
+        // On Red Hat's systems sh is bash.
+        return command.text().contains("/dev/tcp/") || command.text().contains("/dev/udp/")
+                ? "bash -c " + ShellWord.of(command.text().strip())
+                : command.text().strip();
     }
 
     static boolean needsShell(Word command) {

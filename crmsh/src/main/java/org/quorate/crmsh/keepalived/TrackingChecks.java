@@ -148,6 +148,10 @@ final class TrackingChecks {
                     + "' names no process");
             return;
         }
+        if (command.getFirst().text().matches("(.*/)?keepalived")) {
+            parameters.putAll(ScriptCheck.passing(command.getFirst(), definition, findings));
+            return;
+        }
         if (command.size() > 1) {
             findings.leaveOut(command.get(1),
                     "the arguments of the process are left out: every process that runs "

@@ -168,4 +168,19 @@ class KeepalivedHoldersTest extends KeepalivedImporting {
         simulateWith("n1 uplink=0", "n2 uplink=1");
         assertThat(isAt("ip-10.0.0.9", "n2")).isTrue();
     }
+
+    /** Keepalived gives 255 only to the owner, and keeps every other sum between 1 and 254. */
+    @ParameterizedTest
+    @CsvSource({"255, 252, 5, 11, n1", "252, 255, 5, 10, n2", "252, 254, 5, 11, n1",
+            "252, 254, 5, 01, n2", "10, 20, -50, 00, n1", "10, 20, -50, 01, n2"})
+    void theLimitsOfAPriorityCount(int first, int second, int weight, String results, String expected)
+            throws IOException {
+        var tracked = "track_script {\n chk_web\n }";
+        runImport(CHECK.formatted("weight " + weight) + instance("MASTER", first, tracked),
+                CHECK.formatted("weight " + weight) + instance("BACKUP", second, tracked));
+
+        simulateWith("n1 chk_web=" + results.charAt(0), "n2 chk_web=" + results.charAt(1));
+
+        assertThat(isAt("VI_1", expected)).as("%s", screen.out).isTrue();
+    }
 }

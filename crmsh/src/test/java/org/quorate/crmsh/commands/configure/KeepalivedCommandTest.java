@@ -150,7 +150,7 @@ class KeepalivedCommandTest extends KeepalivedImporting {
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '~', value = {
             "\"/usr/bin/killall -0 haproxy\" # target=/usr/bin/killall -0 haproxy",
-            "\"</dev/tcp/127.0.0.1/80\" # target=</dev/tcp/127.0.0.1/80",
+            "\"</run/ready\" # target=</run/ready",
             "\"bash -c '</dev/tcp/127.0.0.1/80'\" # target=bash -c '</dev/tcp/127.0.0.1/80'",
             "\"/bin/curl http://web/?a=1&b=2\" # target=/bin/curl 'http://web/?a=1&b=2'",
             "\"ps ax | grep -q x\" # target=ps ax | grep -q x"})
