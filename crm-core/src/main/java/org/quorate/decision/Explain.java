@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.decision.placement.Candidate;
 import org.quorate.decision.placement.Placement;
 import org.quorate.decision.placement.Placement.Choice;
@@ -11,6 +12,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -62,8 +64,13 @@ public final class Explain {
                     .anyMatch(reason -> reason.kind() == Reason.Kind.DATA_LOSS
                             && move.to().value().equals(reason.facts().get("node")));
             if (!places.equals(List.of(move.to())) && !isBehind) {
-                return why(asked.state(), now, move.resource()).map(e -> e.about(List.of(move.to())))
-                        .orElse(List.of());
+                return Stream.concat(
+                        why(asked.state(), now, move.resource()).stream()
+                                .flatMap(e -> e.about(List.of(move.to())).stream()),
+                        Stream.of("no move outweighs resource-stickiness=INFINITY, so lower that, or put its "
+                                + "node in standby: crm node standby NODE")
+                                .filter(_ -> sticksForEver(state, move.resource(), now)))
+                        .toList();
             }
         }
         return List.of();
@@ -79,6 +86,13 @@ public final class Explain {
                                 .map(Placement.Spot::node)
                                 .findFirst()
                         : placement.node();
+    }
+
+    private static boolean sticksForEver(ClusterState state, ResourceId resource, Instant now) {
+        var attributes = new EffectiveAttributes(state.configuration(), now);
+        return members(state, resource).stream()
+                .flatMap(member -> state.configuration().primitive(member).stream())
+                .anyMatch(primitive -> attributes.options(primitive).stickiness().equals(Score.INFINITY));
     }
 
     private static List<ResourceId> members(ClusterState state, ResourceId resource) {

@@ -153,4 +153,16 @@ class FreshestReplicaTest {
                 .contains("demote", "stop", "start").doesNotContain("promote");
         assertThat(promotions()).containsExactly("n1");
     }
+
+    @Test
+    void aMoveThatStickinessForbidsNamesTheWayOut() {
+        story.crm("rsc_defaults resource-stickiness=INFINITY");
+        running("refuse");
+        story.crm("primitive vip ocf:quorate:Dummy", "colocation with inf: vip c:Promoted");
+        promotions();
+        var move = new Command.MoveResource("m", r("c"), n("n2"), Story.NOON.plusSeconds(60), Story.NOON);
+
+        assertThat(Explain.moveObstacles(story.state(), Story.NOON, move)).last().asString()
+                .contains("resource-stickiness=INFINITY", "crm node standby");
+    }
 }

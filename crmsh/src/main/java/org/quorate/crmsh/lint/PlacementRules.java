@@ -108,8 +108,8 @@ final class PlacementRules {
         if (all > 0 && all <= held) {
             weighing.forEach((location, weight) -> findings.add(new Problem("location " + location.id(),
                     "a weight of " + weight + " never moves '" + resource + "': " + held + " hold it (" + lead
-                            + " by preference, " + (held - lead) + " by " + STICKINESS + "); make it "
-                            + (held + 1) + " or more, or -inf to forbid the node")));
+                            + " by preference, " + (held - lead) + " by " + STICKINESS + "); it counts "
+                            + "only when that has to start anew, unless it is higher or -inf")));
         }
     }
 

@@ -39,12 +39,24 @@ final class ShellText {
         if (!branch.find()) {
             return Optional.empty();
         }
-        int end = text.indexOf(";;", branch.end());
-        var commands = commands(text.substring(branch.end(), end < 0 ? text.length() : end));
+        var commands = untilItsEnd(commands(text.substring(branch.end())));
         if (commands.size() == 1 && commands.getFirst().matches("\\w+")) {
             return function(text, commands.getFirst());
         }
         return Optional.of(commands);
+    }
+
+    /** A branch can have a {@code case} of its own, with more branches. */
+    private static List<String> untilItsEnd(List<String> commands) {
+        int depth = 0;
+        for (int i = 0; i < commands.size(); i++) {
+            var command = commands.get(i);
+            if (depth == 0 && (command.equals(";;") || command.equals("esac"))) {
+                return commands.subList(0, i);
+            }
+            depth += command.startsWith("case ") ? 1 : command.equals("esac") ? -1 : 0;
+        }
+        return commands;
     }
 
     private static Optional<List<String>> function(String text, String name) {

@@ -186,6 +186,30 @@ class LintTest {
         assertThat(lint(equal + "location c web 130: n3\n")).isEmpty();
     }
 
+    @Test
+    void aStatusThatFailsAfterACaseOfItsOwnIsSound() {
+        var script = """
+                case "$1" in
+                status)
+                    is_running
+                    found=$?
+                    case "$found" in
+                    0)
+                        echo "it runs"
+                        ;;
+                    *)
+                        echo "it does not"
+                        ;;
+                    esac
+                    exit $found
+                    ;;
+                esac
+                """;
+
+        assertThat(lint("primitive proxy lsb:haproxy" + MONITOR, Map.of("/etc/init.d/haproxy", script)))
+                .isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"-5,0,true", "-20,0,false", "-11,0,false", "-10,0,true", "-20,100,true", "-111,100,false",
             "-inf,100,false"})

@@ -256,7 +256,8 @@ final class ClusterBootstrap {
             session.api().waitUntil("member:" + node.name(), session.options().limit());
             session.say(node.name() + " is online");
         }
-        if (!Files.exists(Hosts.home().resolve("lib/package-hook"))) {
+        if (!Files.exists(Hosts.home().resolve("lib/package-hook")) && !Files.isSymbolicLink(
+                Path.of("/etc/systemd/system/multi-user.target.wants/quorated.service"))) {
             session.say("to start at boot, install the unit (man quorated), then: crm cluster enable --all");
         }
     }
