@@ -75,9 +75,10 @@ class MaskedOutputTest {
         assertThat(outcome).asString().contains("exitReason=anna: ******,");
     }
 
-    @Test
-    void inTheTextOfAPlugin() throws IOException {
-        var file = Files.createDirectories(folder.resolve("usr/lib/nagios/plugins")).resolve("check_web");
+    @ParameterizedTest
+    @CsvSource({"usr/lib/nagios/plugins", "usr/lib64/nagios/plugins"})
+    void inTheTextOfAPlugin(String plugins) throws IOException {
+        var file = Files.createDirectories(folder.resolve(plugins)).resolve("check_web");
         Files.writeString(file, "#!/bin/sh\necho \"slow for ${1#*=}\"; exit 1\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
         var plugin = AgentName.parse("nagios:check_web").orElseThrow();

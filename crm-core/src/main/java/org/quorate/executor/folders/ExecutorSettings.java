@@ -1,6 +1,7 @@
 package org.quorate.executor.folders;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The executor's settings on this node.
@@ -23,7 +24,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
      * @param agentState HA_RSCTMP: where agents keep their state files; on tmpfs
      * @param run private to this node, on tmpfs, kept over a restart of the daemon
      * @param etc has the init scripts in {@code init.d}, and Heartbeat's in {@code ha.d/resource.d}; the
-     *     plugins of Nagios are in {@code usr/lib/nagios/plugins} beside it
+     *     plugins of Nagios are below {@code usr} beside it
      * @param guardian the guardian's program
      */
     public record Folders(Path ocfRoot, Path ourAgents, Path helpers, Path fenceAgents, Path agentState,
@@ -46,8 +47,10 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
             return new Folders(ocfRoot, ourAgents, helpers, fenceAgents, agentState, run, etc, program);
         }
 
-        public Path plugins() {
-            return etc.resolveSibling("usr/lib/nagios/plugins");
+        /** Debian and SUSE have the first, and Red Hat the second. */
+        public List<Path> plugins() {
+            return List.of(etc.resolveSibling("usr/lib/nagios/plugins"),
+                    etc.resolveSibling("usr/lib64/nagios/plugins"));
         }
 
         public static final Path DEFAULT_OCF_ROOT = Path.of("/usr/lib/ocf");

@@ -42,7 +42,7 @@ public final class AgentFiles {
             case "lsb" -> Optional.of(initScripts().resolve(name.type()));
             case "service" -> Optional.of(initScripts().resolve(name.type())).filter(Files::exists);
             case "heartbeat" -> Optional.of(heartbeatScript(name.type()));
-            case "nagios" -> Optional.of(settings.folders().plugins().resolve(name.type()));
+            case "nagios" -> Optional.of(plugin(name.type()));
             case "stonith" -> glue().file(name.type())
                     .or(() -> Optional.of(settings.folders().fenceAgents().resolve(name.type())));
             default -> Optional.empty();
@@ -110,7 +110,7 @@ public final class AgentFiles {
             addName(found, "heartbeat:" + type);
         });
         executables(heartbeatScripts(), "*").forEach(type -> addName(found, "heartbeat:" + type));
-        executables(settings.folders().plugins(), "check_*")
+        settings.folders().plugins().stream().flatMap(folder -> executables(folder, "check_*").stream())
                 .forEach(type -> addName(found, "nagios:" + type));
         unitFolders().flatMap(folder -> names(folder, "*" + SERVICE, Files::exists).stream())
                 .forEach(file -> addName(found,
@@ -152,5 +152,11 @@ public final class AgentFiles {
             return names;
         }
         return names;
+    }
+
+    /** A missing plugin is named by its usual place. */
+    private Path plugin(String type) {
+        var places = settings.folders().plugins().stream().map(folder -> folder.resolve(type)).toList();
+        return places.stream().filter(Files::exists).findFirst().orElse(places.getFirst());
     }
 }

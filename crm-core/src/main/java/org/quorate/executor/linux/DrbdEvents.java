@@ -15,9 +15,16 @@ import org.slf4j.LoggerFactory;
 public final class DrbdEvents implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DrbdEvents.class);
-    /** The process dies with the daemon, however the daemon ends. */
-    public static final List<String> COMMAND = List.of("/bin/sh", "-c",
-            "PATH=$PATH:/usr/sbin:/sbin exec setpriv --pdeathsig KILL drbdsetup events2 all");
+    /**
+     * The process dies when its input ends, and so with the daemon, however that ends. RHEL 8 lacks
+     * {@code setpriv --pdeathsig}.
+     */
+    public static final List<String> COMMAND = List.of("/bin/sh", "-c", """
+            PATH=$PATH:/usr/sbin:/sbin
+            command -v drbdsetup >/dev/null || exit
+            exec 3<&0
+            { read -r _ <&3; kill -9 $$; } >/dev/null 2>&1 &
+            exec drbdsetup events2 all </dev/null""");
     private static final Pattern LOSS = Pattern
             .compile("^(?:destroy resource|change device(?=.* disk:(?:Failed|Diskless))) name:(\\S+)");
 
