@@ -120,6 +120,14 @@ class AzureEndpointTest {
     }
 
     @Test
+    void waitsForAnAddressThatAzureHasNotFreedYet() throws IOException {
+        azure.set("throttle", "1");
+        azure.set("busy", "(PrivateIPAddressIsBeingCleanedUp) The address is being cleaned up.");
+
+        assertThat(agent("n1", "start", kind("address")).status()).isZero();
+    }
+
+    @Test
     void givesUpWhenThrottledForTooLong() throws IOException {
         azure.set("throttle", "1000");
 
