@@ -5,15 +5,20 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.hc.core5.http.ContentLengthStrategy;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpException;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpVersion;
+import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.MessageConstraintException;
 import org.apache.hc.core5.http.MessageHeaders;
 import org.apache.hc.core5.http.UnsupportedHttpVersionException;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
 import org.apache.hc.core5.http.impl.io.AbstractMessageParser;
+import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
 import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.apache.hc.core5.http.io.SessionInputBuffer;
@@ -30,6 +35,8 @@ final class RequestReader {
 
     /** How much of an oversized body is read and discarded, so that its sender gets to read the reply. */
     private static final long DISCARD_LIMIT = 64L << 20;
+
+    private static final int MOST_TRAILERS = 16;
 
     private final SessionInputBuffer buffer = new SessionInputBufferImpl(LONGEST_HEAD);
     private final Source source;
@@ -67,7 +74,8 @@ final class RequestReader {
      * @throws EOFException if the caller has closed the connection
      */
     Head head() throws IOException {
-        source.allowed = (long) LONGEST_HEAD - buffer.length();
+        source.limit((long) LONGEST_HEAD - buffer.length(), () -> new CallRefusal(Reply.MALFORMED, "",
+                "the head of the request is longer than " + LONGEST_HEAD + " bytes"));
         try {
             var text = new CharArrayBuffer(64);
             buffer.readLine(text, source);
@@ -87,7 +95,7 @@ final class RequestReader {
         } catch (HttpException | IllegalArgumentException e) {
             throw new CallRefusal(Reply.MALFORMED, "", "this is not an HTTP/1.1 request: " + e.getMessage());
         } finally {
-            source.allowed = Long.MAX_VALUE;
+            source.unlimit();
         }
     }
 
@@ -96,6 +104,25 @@ final class RequestReader {
             return new ContentLengthInputStream(buffer, source, length).readAllBytes();
         } catch (EOFException _) {
             throw new CallRefusal(Reply.MALFORMED, "", "the body ends before its " + length + " bytes");
+        }
+    }
+
+    /** Reads a body that comes in chunks. Their sizes and the trailer may take as many bytes again. */
+    byte[] chunks(int most) throws IOException {
+        var tooLarge = new CallRefusal(Reply.TOO_LARGE, "", "the body is longer than " + most + " bytes");
+        source.limit(2L * most, () -> tooLarge);
+        try {
+            var body = new ChunkedInputStream(buffer, source, Http1Config.custom()
+                    .setMaxLineLength(LONGEST_HEAD).setMaxHeaderCount(MOST_TRAILERS).build())
+                    .readNBytes(most + 1);
+            if (body.length > most) {
+                throw tooLarge;
+            }
+            return body;
+        } catch (EOFException | MalformedChunkCodingException | MessageConstraintException e) {
+            throw new CallRefusal(Reply.MALFORMED, "", "the body's chunks are broken: " + e.getMessage());
+        } finally {
+            source.unlimit();
         }
     }
 
@@ -113,17 +140,26 @@ final class RequestReader {
 
         private final Runnable progress;
         private long allowed = Long.MAX_VALUE;
+        private Supplier<RuntimeException> excess = IllegalStateException::new;
 
         Source(InputStream in, Runnable progress) {
             super(in);
             this.progress = progress;
         }
 
+        void limit(long bytes, Supplier<RuntimeException> beyond) {
+            allowed = bytes;
+            excess = beyond;
+        }
+
+        void unlimit() {
+            allowed = Long.MAX_VALUE;
+        }
+
         @Override
         public int read(byte[] bytes, int offset, int length) throws IOException {
             if (allowed <= 0) {
-                throw new CallRefusal(Reply.MALFORMED, "",
-                        "the head of the request is longer than " + LONGEST_HEAD + " bytes");
+                throw excess.get();
             }
             int count = in.read(bytes, offset, (int) Math.min(length, allowed));
             if (count < 0) {

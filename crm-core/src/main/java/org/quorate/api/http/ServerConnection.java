@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One connection: HTTP/1.1 requests with Content-Length, one after another (RFC 9112).
+ * One connection: HTTP/1.1 requests, one after another (RFC 9112).
  *
  * <p>Legal transitions: WAITING (for bytes of the peer) to ANSWERING to WAITING; either to closed. Only a
  * connection that is WAITING can be idle.
@@ -113,9 +113,6 @@ public final class ServerConnection implements AutoCloseable {
     }
 
     private byte[] readBody(Head head) throws IOException {
-        if (head.length() < 0) {
-            throw new CallRefusal(Reply.MALFORMED, "", "send the body with Content-Length, not in chunks");
-        }
         if (head.length() > LONGEST_BODY) {
             if (!head.awaitsContinue()) {
                 in.discard(head.length());
@@ -126,7 +123,7 @@ public final class ServerConnection implements AutoCloseable {
         if (head.awaitsContinue()) {
             writeFully(ByteBuffer.wrap(CONTINUE));
         }
-        return in.body((int) head.length());
+        return head.length() < 0 ? in.chunks(LONGEST_BODY) : in.body((int) head.length());
     }
 
     // ----- writing

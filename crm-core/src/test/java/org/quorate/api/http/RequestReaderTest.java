@@ -58,4 +58,27 @@ class RequestReaderTest {
     void refusesAMalformedHead(String head) {
         assertThatThrownBy(reading(head + "\r\n\r\n")::head).isInstanceOf(CallRefusal.class);
     }
+
+    private static RequestReader chunked(String body) throws IOException {
+        var reader = reading("POST /a HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n" + body);
+        assertThat(reader.head().length()).isNegative();
+        return reader;
+    }
+
+    @Test
+    void readsABodyInChunksAndThenTheNextRequest() throws IOException {
+        var reader = chunked("1;a=b\r\n{\r\n1\r\n}\r\n0\r\nSum: 1\r\n\r\nGET /b HTTP/1.1\r\n\r\n");
+
+        assertThat(reader.chunks(100)).asString().isEqualTo("{}");
+        assertThat(reader.head().line().getUri()).isEqualTo("/b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2\r\n{", "zz\r\n{}\r\n0\r\n\r\n", "-1\r\n", "5\r\n12345\r\n0\r\n\r\n",
+            "1\r\nab\r\n0\r\n\r\n"})
+    void refusesChunksThatAreBrokenOrTooMany(String body) throws IOException {
+        var reader = chunked(body);
+
+        assertThatThrownBy(() -> reader.chunks(4)).isInstanceOf(CallRefusal.class);
+    }
 }
