@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.quorate.api.callers.PinnedAuthority;
 import org.quorate.api.http.HttpRequest;
 import org.quorate.api.http.Reply;
 import org.quorate.api.http.Response;
@@ -79,6 +80,8 @@ public final class TlsServer {
         }
         var secure = (SSLSocket) identity.current().createSocket(plain,
                 new ByteArrayInputStream(new byte[]{HANDSHAKE}), true);
+        secure.setHandshakeApplicationProtocolSelector(
+                (_, offered) -> offered.contains(PinnedAuthority.PROTOCOL) ? PinnedAuthority.PROTOCOL : "");
         visitor.serve(secure, new ServerConnection.Handler() {
 
             @Override

@@ -34,6 +34,7 @@ import org.quorate.daemon.loop.PairKeeper;
 import org.quorate.daemon.loop.QuorumLossRecord;
 import org.quorate.daemon.loop.WitnessKeeper;
 import org.quorate.daemon.notices.NoticeKeeper;
+import org.quorate.daemon.ports.ApiCertificates;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.process.RunLock;
@@ -248,7 +249,9 @@ final class Daemon implements AutoCloseable {
     }
 
     private Ports openPorts() throws IOException {
-        return new Ports(settings.access().ports(), control, api, settings.folders().data(),
+        return new Ports(settings.access().ports(), control, api,
+                new ApiCertificates.Places(settings.folders().data().resolve("api.pem"),
+                        settings.folders().settings().resolveSibling("api-certificate.pem")),
                 Objects.requireNonNull(settings.peers().get(settings.node())).raft());
     }
 

@@ -19,6 +19,12 @@ import javax.net.ssl.X509TrustManager;
 public record PinnedAuthority(String pin, Predicate<String> isExpected,
         String refusal) implements X509TrustManager {
 
+    /**
+     * What a client with a pin offers by ALPN. It then gets the cluster's certificate, also from a node that
+     * shows the company's to all others.
+     */
+    public static final String PROTOCOL = "quorate-pinned";
+
     /** A client's context for TLS 1.3. */
     public SSLContext context() throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLSv1.3");

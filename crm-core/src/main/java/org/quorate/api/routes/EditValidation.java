@@ -28,6 +28,7 @@ import org.quorate.model.Resource.Clone;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.SealedValues;
 import org.quorate.model.Secrets;
+import org.quorate.model.options.PortOptions;
 import org.quorate.model.validation.IdleOptions;
 import org.quorate.model.validation.LiveLimits;
 import org.quorate.model.validation.RoleChecks;
@@ -92,6 +93,7 @@ final class EditValidation {
         warnings.addAll(
                 added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));
+        problems.addAll(added(before, after, PortOptions::problems));
         unreadable(after).ifPresent(problems::add);
         problems.addAll(added(before, after, IdleOptions::of));
         var state = control.state();

@@ -4,20 +4,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import org.quorate.agent.Vault;
 import org.quorate.api.TlsServer;
 import org.quorate.api.control.ClusterControl;
+import org.quorate.codec.CodecException;
+import org.quorate.codec.SavedFile;
 import org.quorate.membership.setup.CertificateAuthority;
 import org.quorate.membership.setup.DurableFile;
 import org.quorate.membership.setup.Pem;
+import org.quorate.model.options.PortOptions;
 import org.quorate.state.Access;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,22 +28,33 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's certificate for the API. It comes from the CA that the tokens pin, and is kept in the data
  * folder, so that a browser's exception for it lasts. Until there is a token it is made by a CA of its own.
+ * If the operator has put the company's certificate beside the settings, clients without a pin get that.
  */
 public final class ApiCertificates implements TlsServer.Identity {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiCertificates.class);
-    private static final String FIRST_CERTIFICATE = "-----BEGIN CERTIFICATE-----";
 
     private final ClusterControl control;
-    private final Path file;
+    private final Places places;
     private final List<String> hosts;
-    /** The CA's certificate, and what was made with it; guarded by this. */
-    private Optional<Map.Entry<String, SSLSocketFactory>> made = Optional.empty();
+    /** What was last made, and from what; guarded by this. */
+    private Optional<Map.Entry<Sources, SSLSocketFactory>> made = Optional.empty();
+
+    /**
+     * The two files.
+     *
+     * @param kept where the cluster's certificate is kept
+     * @param company the operator's key and certificates, if it exists
+     */
+    public record Places(Path kept, Path company) {}
+
+    /** @param companyWritten the time of that file in milliseconds; 0 if there is none */
+    private record Sources(Optional<Access.Authority> authority, List<String> hosts, long companyWritten) {}
 
     /** @param hosts the names and addresses of this node */
-    public ApiCertificates(ClusterControl control, Path file, List<String> hosts) {
+    ApiCertificates(ClusterControl control, Places places, List<String> hosts) {
         this.control = control;
-        this.file = file;
+        this.places = places;
         this.hosts = hosts;
     }
 
@@ -63,11 +77,13 @@ public final class ApiCertificates implements TlsServer.Identity {
 
     @Override
     public synchronized SSLSocketFactory current() throws IOException {
-        var agreed = control.state().cib().access().authority();
-        var wanted = agreed.map(Access.Authority::certificate).orElse("");
+        var cib = control.state().cib();
+        var wanted = new Sources(cib.access().authority(),
+                Stream.concat(hosts.stream(), PortOptions.names(cib.current()).stream()).distinct().toList(),
+                places.company().toFile().lastModified());
         if (made.filter(known -> known.getKey().equals(wanted)).isEmpty()) {
             try {
-                made = Optional.of(Map.entry(wanted, factory(pem(agreed))));
+                made = Optional.of(Map.entry(wanted, factory(ServerKey.of(pem(wanted)))));
             } catch (GeneralSecurityException e) {
                 throw new IOException("the API has no certificate: " + e.getMessage(), e);
             }
@@ -79,12 +95,14 @@ public final class ApiCertificates implements TlsServer.Identity {
      * The key, the certificate, and the CA's. A restricted arbiter cannot open the CA's key, so no client
      * trusts it.
      */
-    private String pem(Optional<Access.Authority> agreed) throws GeneralSecurityException {
+    private String pem(Sources sources) throws GeneralSecurityException {
+        var agreed = sources.authority();
+        var file = places.kept();
         var key = agreed.flatMap(authority -> control.vault().open(authority.sealedKey()));
         var authority = key.isPresent()
                 ? CertificateAuthority.of(agreed.orElseThrow().certificate(), key.get())
                 : CertificateAuthority.ofApi();
-        var ending = authority.own() + "for " + String.join(" ", hosts) + "\n";
+        var ending = authority.own() + "for " + String.join(" ", sources.hosts()) + "\n";
         try {
             var kept = Files.exists(file) ? Files.readString(file) : "";
             if (kept.endsWith(ending) && kept.startsWith("-----BEGIN PRIVATE")) {
@@ -95,7 +113,7 @@ public final class ApiCertificates implements TlsServer.Identity {
         }
         var keys = Pem.newKeys();
         var pem = Pem.text(keys.getPrivate())
-                + authority.certifyServer(hosts, keys.getPublic(), Instant.now()) + ending;
+                + authority.certifyServer(sources.hosts(), keys.getPublic(), Instant.now()) + ending;
         try {
             DurableFile.replaceSecret(file, pem);
         } catch (IOException e) {
@@ -104,12 +122,23 @@ public final class ApiCertificates implements TlsServer.Identity {
         return pem;
     }
 
-    private static SSLSocketFactory factory(String pem) throws GeneralSecurityException, IOException {
-        int first = pem.indexOf(FIRST_CERTIFICATE);
-        var chain = Pem.certificates(pem.substring(first, pem.lastIndexOf("for ")));
+    private SSLSocketFactory factory(ServerKey own) throws GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
-        context.init(new KeyManager[]{Pem.keyManager(Pem.privateKey(pem.substring(0, first)),
-                chain.toArray(X509Certificate[]::new))}, null, null);
+        context.init(new KeyManager[]{new ServerKeys(own, company().orElse(own))}, null, null);
         return context.getSocketFactory();
+    }
+
+    /** A faulty file must not close the API, which the operator may need to mend it. */
+    private Optional<ServerKey> company() {
+        if (!Files.exists(places.company())) {
+            return Optional.empty();
+        }
+        try (var in = Files.newInputStream(places.company())) {
+            return Optional.of(ServerKey.of(SavedFile.read(in).text()));
+        } catch (IOException | GeneralSecurityException | CodecException | IllegalArgumentException e) {
+            LOG.warn("{} is not used, so the API shows the cluster's own certificate: {}", places.company(),
+                    e.getMessage());
+            return Optional.empty();
+        }
     }
 }

@@ -223,7 +223,7 @@ class ValidationTest {
                 assertThat(option.meaning()).as(option.name()).isNotEmpty();
             }
         }
-        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(52);
+        assertThat(OptionCatalog.PROPERTIES.options()).hasSize(56);
     }
 
     private static Configuration of(List<Resource> resources, List<Constraint> constraints) {

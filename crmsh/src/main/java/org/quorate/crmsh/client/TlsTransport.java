@@ -35,6 +35,9 @@ final class TlsTransport implements Transport {
                     CONNECT_MS);
             socket.setSoTimeout(CONNECT_MS);
             socket.setTcpNoDelay(true);
+            var parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[]{PinnedAuthority.PROTOCOL, "http/1.1"});
+            socket.setSSLParameters(parameters);
             socket.startHandshake();
         } catch (IOException e) {
             socket.close();

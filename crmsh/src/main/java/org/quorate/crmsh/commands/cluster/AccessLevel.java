@@ -74,7 +74,8 @@ public record AccessLevel(Session session) implements Level {
         }
         session.say(token);
         session.screen().errorLine("note: it is shown only now. It opens the page, and works as "
-                + "QUORATE_TOKEN with crm --host, on nodes with 'api' in quorated.conf");
+                + "QUORATE_TOKEN with crm --host, once the port is open: "
+                + "crm configure property api=0.0.0.0:7484");
     }
 
     private void revoke(Arguments arguments) {
