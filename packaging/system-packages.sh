@@ -6,7 +6,9 @@ dist=$1 version=$2 out=$3
 work=${dist%/*}
 here=${0%/*}/src/package
 home=/usr/lib/quorate
-maintainer=${QUORATE_MAINTAINER:-Quorate <quorate@example.org>}
+# Whoever builds the packages answers for them.
+builder="$(git config user.name || id -un) <$(git config user.email || echo "$(id -un)@$(uname -n)")>"
+maintainer=${QUORATE_MAINTAINER:-$builder}
 # The versions whose commands are provided.
 pacemaker=2.1.7 corosync=3.1.7 crmsh=4.4.1
 
@@ -52,6 +54,7 @@ main_tree() { # TREE
     link "$1" $home/bin/quorated /usr/sbin/quorated
     install -Dm644 "$dist/init/default" "$1/etc/default/quorate"
     install -Dm644 "$dist/init/firewalld.xml" "$1/usr/lib/firewalld/services/quorate.xml"
+    install -Dm644 "$dist/init/firewalld-api.xml" "$1/usr/lib/firewalld/services/quorate-api.xml"
     mkdir -p "$1/usr/lib/systemd/system"
     # The unit is enabled before the machine is in a cluster.
     sed "1d; s|/opt/quorate|$home|; /^StartLimit/i ConditionPathExists=/etc/quorate/quorated.conf" \
@@ -105,6 +108,9 @@ deb() { # PACKAGE ARCHITECTURE FIELD...
         script "$tree/DEBIAN/postinst" 'case $1:${2:-} in configure:) did=installed ;; *) did=upgraded ;; esac
 [ "$1" != configure ] || '$home'/lib/package-hook $did'
         script "$tree/DEBIAN/prerm" '[ "$1" != remove ] || '$home'/lib/package-hook removing'
+        # The keys are in these folders. A unit of the operator's own starts another installation from them.
+        script "$tree/DEBIAN/postrm" '[ "$1" != purge ] || [ -f /etc/systemd/system/quorated.service ] ||
+    rm -rf /etc/quorate /var/lib/quorate /var/log/quorate'
     else
         script "$tree/DEBIAN/postinst" "$link_rest"
         script "$tree/DEBIAN/prerm" '[ "$1" != remove ] || '$home'/bin/link-pacemaker-commands --undo'
@@ -126,7 +132,9 @@ rpm() { # PACKAGE ARCHITECTURE FIELD...
     tree=$work/tree/$package
     {
         printf '%s\n' "Name: $package" "Version: $version" "Release: 1" "BuildArch: $architecture" "AutoReqProv: no" \
-            "License: see /usr/share/doc/$package/copyright" "Summary: $(summary "$package")" "$@" %description
+            "License: see /usr/share/doc/$package/copyright" "Packager: $maintainer" \
+            "Group: Productivity/Clustering/HA" \
+            "Summary: $(summary "$package" | sed 's/./\U&/')" "$@" %description
         description "$package"
         if [ "$package" = quorate ]; then
             printf '%s\n' %post 'if [ "$1" = 1 ]; then did=installed; else did=upgraded; fi' "$home/lib/package-hook \$did" \
@@ -137,6 +145,7 @@ rpm() { # PACKAGE ARCHITECTURE FIELD...
         fi
         echo "%dir /usr/share/doc/$package"
         find "$tree/usr" ! -type d ! -path "$tree$home/*" -printf '/usr/%P\n'
+        printf '%s\n' %changelog "* $(LC_ALL=C date '+%a %b %d %Y') $maintainer - $version-1" "- Version $version."
     } >"$work/$package.spec"
     # The start-up caches record the jars' sizes and times, so nothing may touch the files.
     rpmbuild -bb --quiet --buildroot "$tree" --define "_topdir $work/rpm" --define "_rpmdir $out" \
@@ -156,7 +165,18 @@ deb quorate "$(dpkg --print-architecture)" "Depends: libc6 (>= 2.17), perl, ipro
 deb quorate-pacemaker all "Depends: quorate (= $version)" \
     "Conflicts: pacemaker, pacemaker-cli-utils, pacemaker-remote, corosync, crmsh" \
     "Provides: pacemaker (= $pacemaker), pacemaker-cli-utils (= $pacemaker), corosync (= $corosync), crmsh (= $crmsh)"
-rpm quorate "$(uname -m)" "Requires: glibc, /usr/bin/perl, iproute, util-linux" "Recommends: resource-agents"
+# Red Hat packs Perl's own modules one by one, and SUSE has another name for iproute.
+modules=$({ grep -rlIE '^#!.*perl' "$dist/bin" "$dist/lib" && find "$dist/lib" -name '*.pm'; } |
+    xargs sed -nE 's/^ *(use|require) ([A-Za-z][A-Za-z0-9:]*)[ ;(].*/\2/p' | sort -u |
+    grep -vxF "$(find "$dist/lib" -name '*.pm' -exec basename {} .pm \;)" | sed 's/.*/perl(&)/' | paste -sd,)
+rpm quorate "$(uname -m)" "Requires: glibc >= 2.17, /usr/bin/perl, $modules, (iproute or iproute2), util-linux" \
+    "Requires(post): /usr/sbin/groupadd" "Recommends: resource-agents"
+# Red Hat's pcs asks these for the daemons' metadata, and requires pcmk-cluster-manager.
+for place in "$dist"/lib/helpers/pacemaker-*d; do
+    [ "${place##*/}" != pacemaker-command ] || continue
+    link "$work/tree/quorate-pacemaker" "$home/lib/helpers/${place##*/}" "/usr/libexec/pacemaker/${place##*/}"
+done
 rpm quorate-pacemaker noarch "Requires: quorate = $version" \
     "Conflicts: pacemaker, pacemaker-cli, pacemaker-remote, corosync, crmsh" \
-    "Provides: pacemaker = $pacemaker, pacemaker-cli = $pacemaker, corosync = $corosync, crmsh = $crmsh"
+    "Provides: pacemaker = $pacemaker, pacemaker-cli = $pacemaker, pcmk-cluster-manager = $pacemaker" \
+    "Provides: corosync = $corosync, crmsh = $crmsh"
