@@ -18,8 +18,9 @@ final class TokenCommand {
     static void run(Session session, Arguments arguments) {
         var fields = Json.object();
         var rest = arguments.without(ARBITER);
-        if (rest.size() > 1) {
-            throw Refusal.usage("token: expected one time and " + ARBITER + ", got '" + rest.text(1) + "'");
+        if (rest.size() > 1 || rest.texts().stream().anyMatch(word -> word.startsWith("-"))) {
+            throw Refusal.usage("token: expected a time such as 10min, or " + ARBITER + ", got '"
+                    + rest.texts().getLast() + "'");
         }
         rest.maybe(0).ifPresent(life -> fields.put("life", life));
         if (arguments.has(ARBITER)) {
