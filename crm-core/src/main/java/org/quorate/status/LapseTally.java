@@ -41,6 +41,10 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      */
     public record Return(long away, long ago) {
 
+        Return aLookLater() {
+            return new Return(away, ago + 1);
+        }
+
         /**
          * For how many looks there has been trouble, if a sign has shown in that many. What a sign needs
          * beyond the passing looks is the age of its news, and no earlier trouble makes up for that.
@@ -67,9 +71,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
             next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
         }
         var out = look.isInTouch() ? now : (outOfTouch.looks() == 0 ? now : outOfTouch).again();
-        var returned = out.looks() == 0 && outOfTouch.looks() > 0
-                ? new Return(outOfTouch.looks(), 1)
-                : new Return(back.away(), back.ago() + 1);
+        var returned = lastReturn(look).aLookLater();
         var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned);
         return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
                 ? new LapseTally(next, newest, look.newest(), now, out, returned)
@@ -112,11 +114,17 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
         }
         for (var sign : shown(look)) {
             var known = seen.get(sign.key());
-            if (known != null && !sign.isOfALink() && back.withSignOf(known.looks()) >= sign.looks()) {
+            if (known != null && !sign.isOfALink()
+                    && lastReturn(look).withSignOf(known.looks()) >= sign.looks()) {
                 return Optional.of(known.since());
             }
         }
         return Optional.empty();
+    }
+
+    /** The status is also asked for between two counted looks, so the return may not be counted yet. */
+    private Return lastReturn(Look look) {
+        return outOfTouch.looks() > 0 && look.isInTouch() ? new Return(outOfTouch.looks(), 0) : back;
     }
 
     private List<Look.Sign> shown(Look look) {

@@ -153,6 +153,18 @@ class LapsesTest {
     }
 
     @Test
+    void aLagCountsTheTroubleBeforeItAlsoIfThatHasEndedSinceTheLastLook() {
+        blackout(6);
+        hasDc = false;
+        applied.put(N1, 8L);
+        after(3);
+
+        hasDc = true;
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+    }
+
+    @Test
     void aLogThatStandsSoonAfterAShortBlackoutCountsTheBlackoutToo() {
         blackout(2);
         after(2);
