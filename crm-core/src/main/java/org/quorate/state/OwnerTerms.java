@@ -75,6 +75,10 @@ public record OwnerTerms(Duration takeoverWait, Duration grace, boolean wasUnbou
         return new OwnerTerms(takeoverWait, grace, wasUnbound, newest, changedAt, changed, isForfeited);
     }
 
+    public OwnerTerms unforfeited() {
+        return new OwnerTerms(takeoverWait, grace, wasUnbound, newest, changedAt, silence, false);
+    }
+
     public OwnerTerms forfeited() {
         return new OwnerTerms(takeoverWait, grace, wasUnbound, newest, changedAt, silence, true);
     }

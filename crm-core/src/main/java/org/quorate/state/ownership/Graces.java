@@ -185,6 +185,16 @@ public final class Graces {
                 && !isForfeited(state, resource, node);
     }
 
+    /**
+     * Ends a forfeiture, because the instance that it was about has stopped or may run beside another. The
+     * node would otherwise stop a healthy service at its next loss of contact.
+     */
+    static PossibleOwner unforfeited(ClusterState state, PossibleOwner owner) {
+        return owner.terms().isForfeited() && FeatureLevel.of(state) >= FeatureLevel.ZONES
+                ? owner.on(owner.terms().unforfeited())
+                : owner;
+    }
+
     public static boolean isForfeited(ClusterState state, ResourceId resource, NodeName node) {
         return state.resource(resource).owners().stream()
                 .anyMatch(owner -> owner.node().equals(node) && owner.terms().isForfeited());

@@ -185,7 +185,7 @@ public final class Owners {
         return !state.hasGraces() && owner.grantedBy().compareTo(by) > 0
                 && state.position().relevant() <= owner.grantedAt()
                         ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
-                        : owner;
+                        : Graces.unforfeited(state, owner);
     }
 
     /** The unfinished claims of that resource and incarnation. */

@@ -147,8 +147,9 @@ public final class TermsChanges {
         }
         var wait = earlier.stream().map(PossibleOwner::takeoverWait).reduce(Duration.ZERO,
                 Durations::longer);
-        return owner.on(last.terms().inherited(wait.plus(node.longestHold()), state.position().index()))
+        var heir = owner.on(last.terms().inherited(wait.plus(node.longestHold()), state.position().index()))
                 .isolatedBy(isolation);
+        return Claims.isExclusive(state, run.resource()) ? heir : Graces.unforfeited(state, heir);
     }
 
     /** A resource that has arrived is covered by the guardian, and by a watchdog once that is confirmed. */

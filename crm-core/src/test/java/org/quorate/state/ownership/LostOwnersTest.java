@@ -44,6 +44,34 @@ class LostOwnersTest {
         assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).isFalse();
     }
 
+    private void isFoundAfterItWasGivenAway() {
+        story.started("n1", 1, "db").apply(lost("n1", 1));
+        story.ran(start("n2", 1, "db"), 1).ran(stop("n2", 1, "db"), 0);
+        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.ran(probe("n1", 2, "db"), 0);
+    }
+
+    @Test
+    void whatWasForfeitedStaysSoOnlyUntilItsRestart() {
+        isFoundAfterItWasGivenAway();
+        story.adopt(Story.fresh(stop("n1", 2, "db")), Story.fresh(start("n1", 2, "db"), 1));
+        assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).isFalse();
+
+        story.ended(1, 0);
+
+        assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).isTrue();
+    }
+
+    @Test
+    void anAtLeastOneResourceThatIsFoundAgainOutlastsTheNextLoss() {
+        story.crm("primitive db ocf:quorate:Dummy meta exclusivity=at-least-one");
+        isFoundAfterItWasGivenAway();
+
+        story.apply(lost("n1", 2));
+
+        assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).isTrue();
+    }
+
     @Test
     void aNodeIsFencedAfterTheLongestOfItsOwnGraces() {
         story.crm("primitive db ocf:quorate:Dummy meta grace=30s").started("n1", 1, "db");
