@@ -43,12 +43,19 @@ public final class RoleChecks {
         int most = Claim.promotedMax(clone);
         var isSaid = MetaAttributes.unconditional(configuration, clone.id(), "exclusivity")
                 .flatMap(Exclusivity::parse).filter(Exclusivity.AT_LEAST_ONE::equals).isPresent();
-        if (most > 1 && !isSaid) {
+        if (most > 1 && !isSaid && !hasOwnQuorum(clone)) {
             problems.add(new Problem(Validation.path(clone), "with promoted-max=" + most + " up to " + most
                     + " nodes write to the same data at once, and promotions do not wait when a node is "
                     + "lost; if the data allows that, set exclusivity=at-least-one, otherwise leave "
                     + "promoted-max at 1"));
         }
+    }
+
+    /** Galera's nodes share no disk, and one without a majority of the others refuses to write. */
+    private boolean hasOwnQuorum(Clone clone) {
+        return configuration.primitives().stream()
+                .filter(member -> configuration.cloneOf(member.id()).equals(Optional.of(clone)))
+                .allMatch(member -> member.agent().isOcf() && member.agent().type().equals("galera"));
     }
 
     private void constraint(Constraint constraint) {
