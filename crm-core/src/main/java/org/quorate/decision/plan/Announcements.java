@@ -121,8 +121,9 @@ final class Announcements {
                         : draft;
     }
 
+    /** Whether the variables have the lists of one of policy's plans. */
     static boolean hasLists(Map<String, String> told) {
-        return told.containsKey("notify_start_uname");
+        return told.containsKey("notify_start_uname") && !FencingNotices.isOne(told);
     }
 
     /** Whether the run is a pre-notification. */

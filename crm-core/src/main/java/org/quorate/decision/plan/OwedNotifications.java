@@ -40,6 +40,7 @@ record OwedNotifications(List<Draft> drafts, List<Edge> edges) {
         var covered = new HashSet<Notice>();
         for (var action : progress.transition().actions()) {
             if (action.work() instanceof Run told && told.task() == Work.Task.NOTIFY
+                    && !FencingNotices.isOne(told.told())
                     && "post".equals(told.told().get("notify_type")) && !progress.hasEnded(action)) {
                 var causes = unplanned.stream().filter(draft -> isAbout(situation, told, draft)).toList();
                 // The transition also has notifications that the new plan creates again. Keeping those too

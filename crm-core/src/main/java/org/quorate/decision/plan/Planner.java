@@ -271,8 +271,11 @@ public final class Planner {
         drafts.addAll(owed.drafts());
         var reclaims = Reclaims.of(look.situation(), drafts);
         drafts.addAll(reclaims.drafts());
+        var notices = FencingNotices.of(look.situation(), drafts, look.claims().fences());
+        drafts.addAll(notices.drafts());
         var edges = Order.of(look.situation(), ties, drafts, look.steps(), look.claims().fences());
         edges.addAll(owed.edges());
+        edges.addAll(notices.edges());
         edges.addAll(reclaims.edges());
         if (!left.isEmpty()) {
             left.forEach(denial -> denied.add(new Denied(denial.claim().resource(), denial.reasons(), true)));

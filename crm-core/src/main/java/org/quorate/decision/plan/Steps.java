@@ -181,7 +181,7 @@ final class Steps {
     static Work shape(Work work) {
         return switch (work) {
             case Run run -> new Run(run.node(), run.incarnation(), run.resource(), run.task(), run.interval(),
-                    Role.STOPPED, Duration.ZERO, run.isMigration()
+                    Role.STOPPED, Duration.ZERO, run.isMigration() || FencingNotices.isOne(run.told())
                             ? run.told()
                             : run.task() == Task.NOTIFY ? occasion(run.told()) : Map.of());
             case Work.Cancel _,Work.Fence _ -> work;
