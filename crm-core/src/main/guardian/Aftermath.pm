@@ -13,6 +13,7 @@ use Files qw(lines);
 use Groups;
 use Kernel;
 use Processes;
+use Units;
 use Watchdog;
 # The limit of rounds of killing. Several are needed, because a process may fork meanwhile.
 use constant ROUNDS => 20;
@@ -170,7 +171,8 @@ sub read_pid_files {
     my @cases = @_;
     my $found = 0;
     for my $case (grep { $_->{start} } @cases) {
-        my @pids = (Processes::in_pid_files($case->{start}), Processes::recorded($case->{resource}));
+        my @pids = (Processes::in_pid_files($case->{start}), Processes::recorded($case->{resource}),
+            Units::members($case->{resource}));
         push @{ $case->{known} }, @pids;
         $found += @pids;
     }
@@ -202,7 +204,8 @@ sub end_processes {
 sub end_groups {
     my @cases = @_;
     for (1 .. ROUNDS) {
-        last if !grep { Processes::stat_of($_) } map { Groups::kill_members($_->{resource}) } @cases;
+        last if !grep { Processes::stat_of($_) }
+            map { (Groups::kill_members($_->{resource}), Units::kill_members($_->{resource})) } @cases;
         Kernel::sleep_ms(BETWEEN_ROUNDS_MS);
     }
     Groups::thaw($_->{resource}) for @cases;

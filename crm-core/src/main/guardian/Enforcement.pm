@@ -31,6 +31,7 @@ use Groups;
 use Kernel;
 use Processes;
 use Strays;
+use Units;
 # The least and the most time that the kernel has to confirm a freeze, in ms.
 use constant { SHORTEST_FREEZE => 10, LONGEST_FREEZE => 1000 };
 
@@ -46,7 +47,7 @@ sub begin {
 
 # The resources that have left a trace on this node.
 sub resources {
-    my @files = map { entries("$run/$_") } qw(addresses addresses-before paused services services-begun undo);
+    my @files = map { entries("$run/$_") } qw(addresses addresses-before paused services services-begun undo units);
     my %names = map { $_ => 1 } Groups::resources(), map { name_of($_) } @files;
     my @names = sort keys %names;
     return @names;
@@ -111,6 +112,8 @@ sub freeze {
 sub kill_processes {
     my @cases = @_;
     for my $case (@cases) {
+        Units::forbid($case->{resource});
+        push @{ $case->{known} }, Units::members($case->{resource});
         # Children outside the group are found only while their parents live. Until then those must not run.
         push @{ $case->{known} }, Strays::stop($case->{resource}, @{ $case->{known} });
         kill 'STOP', map { ($_, -$_) } @{ $case->{known} };

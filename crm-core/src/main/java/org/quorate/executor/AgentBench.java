@@ -51,13 +51,14 @@ public final class AgentBench implements AutoCloseable {
     private final AgentCatalog catalog;
     private final ResourceTraces traces;
     private final ResourceProcesses processes;
-    private final SystemdUnits units = SystemdUnits.ofThisMachine();
+    private final SystemdUnits units;
     private final AgentRun run = new AgentRun();
 
     /** @param described the settings for meta-data calls, because defaults may refer to the real folders */
     private AgentBench(Path folder, ExecutorSettings settings, ExecutorSettings described)
             throws IOException {
         this.folder = folder;
+        units = SystemdUnits.ofThisMachine(settings.folders().run());
         Files.createDirectories(settings.operations());
         Files.createDirectories(settings.output());
         Files.createDirectories(settings.work());

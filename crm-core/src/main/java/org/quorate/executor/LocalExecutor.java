@@ -77,7 +77,7 @@ public final class LocalExecutor implements AutoCloseable {
     private final ScheduledExecutorService timer;
     private final ResourceCgroups cgroups;
     private final RecurringMonitors monitors;
-    private final SystemdUnits units = SystemdUnits.ofThisMachine();
+    private final SystemdUnits units;
     private final ProcessAgentRunner runner;
     private final InstalledAgents catalog;
     private final Validations validations;
@@ -101,6 +101,7 @@ public final class LocalExecutor implements AutoCloseable {
                 : ResourceCgroups.none();
         timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("executor-timer").daemon().factory());
+        units = SystemdUnits.ofThisMachine(settings.folders().run());
         var output = new OutputFolder(settings.output());
         launcher = new AgentLauncher(settings, cgroups, output, vault);
         jobs = new JobQueue(settings.parallel());

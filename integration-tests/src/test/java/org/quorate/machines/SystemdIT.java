@@ -107,6 +107,25 @@ class SystemdIT {
     }
 
     @Test
+    void theGuardianEndsAUnitWhileItsDaemonStandsStill() throws IOException {
+        var serves = test.active("web");
+        test.crm(test.node("arb"), "-w", "resource", "meta", "web", "set", "isolation", "kill");
+        test.crm(test.node("arb"), "-w", "resource", "restart", "web");
+
+        type(serves, "systemctl kill --kill-who=main --signal=STOP quorated");
+        try {
+            test.awaitView("the other one serves", ClusterUnderTest.RECOVERY,
+                    view -> !view.places().getOrDefault("web", serves.name()).equals(serves.name()));
+
+            assertThat(type(serves, "systemctl start web 2>/dev/null; systemctl show --property=MainPID web"))
+                    .isEqualTo("MainPID=0");
+        } finally {
+            type(serves, "systemctl kill --kill-who=main --signal=CONT quorated");
+            test.crm(test.node("arb"), "resource", "meta", "web", "delete", "isolation");
+        }
+    }
+
+    @Test
     void theKernelLeavesLockedPagesWhereTheyAre() throws IOException {
         assertThat(type(test.active("web"), "cat /proc/sys/vm/compact_unevictable_allowed")).isEqualTo("0");
     }

@@ -22,9 +22,14 @@ public interface Operations {
     static Operations of(AgentLauncher launcher, RegisteredDevices devices, Unfencing unfencing,
             SystemdUnits units, LocalChecks checks) {
         Operations explained = new NativeAddresses(new ExplainedOperations(launcher), launcher.closings());
-        Operations agents = (call, run) -> launcher.files().isUnit(call.agent())
-                ? units.run(call, run::isCancelled)
-                : call.agent().equals(CheckSettings.AGENT) ? checks.run(call, run) : explained.run(call, run);
+        Operations agents = (call, run) -> switch (call.agent().standard()) {
+            case "systemd", "service", "lsb", "heartbeat" -> launcher.files().isUnit(call.agent())
+                    ? units.run(call, run::isCancelled)
+                    : units.watchScript(call, () -> explained.run(call, run));
+            default -> call.agent().equals(CheckSettings.AGENT)
+                    ? checks.run(call, run)
+                    : explained.run(call, run);
+        };
         return (call, run) -> call.agent().standard().equals("stonith")
                 ? devices.run(call, run)
                 : unfencing.refusal(call, run)

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import org.freedesktop.dbus.errors.NoReply;
+import java.util.function.Supplier;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.executor.systemd.UnitWait.Late;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,8 +24,6 @@ import org.slf4j.LoggerFactory;
 public final class SystemdUnits implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemdUnits.class);
-    /** The polling interval while a unit changes state. */
-    private static final Duration PAUSE = Duration.ofMillis(20);
     private static final List<String> KINDS = List.of(".service", ".socket", ".mount", ".timer", ".path",
             ".target", ".swap", ".automount");
     /** How long a new unit is watched if systemd cannot tell when it is ready. */
@@ -37,6 +35,7 @@ public final class SystemdUnits implements AutoCloseable {
 
     private final String address;
     private final Path units;
+    private final UnitNotes notes;
     private @Nullable Bus bus;
 
     /**
@@ -45,16 +44,17 @@ public final class SystemdUnits implements AutoCloseable {
      * @param address the D-Bus address
      * @param units systemd's folder of runtime units, which lasts until the next boot
      */
-    public SystemdUnits(String address, Path units) {
+    SystemdUnits(String address, Path units, UnitNotes notes) {
         this.address = address;
         this.units = units;
+        this.notes = notes;
     }
 
-    /** The units of this machine. */
-    public static SystemdUnits ofThisMachine() {
+    /** The units of this machine, for the guardian of that run folder. */
+    public static SystemdUnits ofThisMachine(Path run) {
         var address = System.getenv("DBUS_SYSTEM_BUS_ADDRESS");
         return new SystemdUnits(address == null ? "unix:path=/run/dbus/system_bus_socket" : address,
-                Path.of("/run/systemd/system"));
+                Path.of("/run/systemd/system"), UnitNotes.in(run));
     }
 
     /** Appends ".service" to a name without a unit type. */
@@ -69,7 +69,7 @@ public final class SystemdUnits implements AutoCloseable {
      */
     public AgentOutcome run(AgentCall call, BooleanSupplier cancelled) {
         var unit = unit(call.agent().type());
-        var wait = new Wait(System.nanoTime() + call.timeout().toNanos(), cancelled);
+        var wait = new UnitWait(System.nanoTime() + call.timeout().toNanos(), cancelled);
         Bus open;
         try {
             open = open();
@@ -78,9 +78,9 @@ public final class SystemdUnits implements AutoCloseable {
         }
         try {
             return switch (call.action()) {
-                case MONITOR -> monitor(open, unit, wait);
-                case START -> start(open, unit, wait);
-                case STOP -> stop(open, unit, wait);
+                case MONITOR -> call.isRecurring() ? monitor(open, unit, wait) : probe(open, call, wait);
+                case START -> start(open, call, wait);
+                case STOP -> stop(open, call, wait);
                 case RELOAD, RELOAD_AGENT ->
                     ended(open, unit, wait.ask(() -> open.manager().reloadUnit(unit, "replace").getPath()),
                             wait);
@@ -111,6 +111,13 @@ public final class SystemdUnits implements AutoCloseable {
         }
     }
 
+    /** Runs an init script. Under systemd most of them only start the unit of their name. */
+    public AgentOutcome watchScript(AgentCall call, Supplier<AgentOutcome> script) {
+        return call.isRecurring() || !Files.isDirectory(units)
+                ? script.get()
+                : notes.watch(call, UnitNotes.groupIn("system.slice", unit(call.agent().type())), script);
+    }
+
     private synchronized Bus open() throws IOException {
         if (bus == null || !bus.isOpen()) {
             bus = Bus.open(address);
@@ -118,7 +125,7 @@ public final class SystemdUnits implements AutoCloseable {
         return bus;
     }
 
-    private static AgentOutcome monitor(Bus bus, String unit, Wait wait) throws DBusException, Late {
+    private static AgentOutcome monitor(Bus bus, String unit, UnitWait wait) throws DBusException, Late {
         return wait.until(() -> bus.property(unit, "ActiveState"),
                 state -> !state.equals("activating") && !state.equals("deactivating"))
                 .matches(RUNNING)
@@ -126,24 +133,58 @@ public final class SystemdUnits implements AutoCloseable {
                         : new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "");
     }
 
-    private AgentOutcome start(Bus bus, String unit, Wait wait) throws DBusException, IOException, Late {
+    /** A unit that was killed while no daemon ran gets its stop here, or nobody could start it by hand. */
+    private AgentOutcome probe(Bus bus, AgentCall call, UnitWait wait)
+            throws DBusException, IOException, Late {
+        var unit = unit(call.agent().type());
+        var found = monitor(bus, unit, wait);
+        if (found.code() == ExitCode.OK) {
+            noteGroup(bus, call, wait);
+        } else if (isService(unit) && Files.exists(dropIns(unit).resolve(OURS))
+                && !Files.exists(notes.permit(call.resource()))) {
+            var _ = stop(bus, call, wait);
+        }
+        return found;
+    }
+
+    private void noteGroup(Bus bus, AgentCall call, UnitWait wait) throws DBusException, IOException, Late {
+        var unit = unit(call.agent().type());
+        if (isService(unit)) {
+            var group = wait.ask(() -> bus.serviceProperty(unit, "ControlGroup"));
+            notes.noteGroup(call.resource(), group.isEmpty()
+                    ? UnitNotes.groupIn(wait.ask(() -> bus.serviceProperty(unit, "Slice")),
+                            wait.ask(() -> bus.property(unit, "Id")))
+                    : group);
+        }
+    }
+
+    private AgentOutcome start(Bus bus, AgentCall call, UnitWait wait)
+            throws DBusException, IOException, Late {
+        var unit = unit(call.agent().type());
         if (wait.ask(() -> bus.property(unit, "LoadState")).equals("not-found")) {
             return new AgentOutcome.NotInstalled("systemd has no unit " + unit + " on this node");
         }
+        noteGroup(bus, call, wait);
+        if (!notes.permitStart(call.resource())) {
+            return new AgentOutcome.CouldNotRun("the guardian has closed the resource");
+        }
+        var ofService = "[Service]\nRestart=no\nEnvironmentFile="
+                + notes.permit(call.resource()).toString().replace("%", "%%") + "\n";
         Files.createDirectories(dropIns(unit));
         Files.writeString(dropIns(unit).resolve(OURS), """
                 [Unit]
                 Description=%s, by the cluster
                 Before=%s
-                """.formatted(unit, DAEMON) + (isService(unit) ? "[Service]\nRestart=no\n" : ""));
+                """.formatted(unit, DAEMON) + (isService(unit) ? ofService : ""));
         bus.reload();
         var job = wait.ask(() -> bus.manager().startUnit(unit, "replace").getPath());
         var outcome = ended(bus, unit, job, wait);
+        noteGroup(bus, call, wait);
         return outcome.code() == ExitCode.OK ? stillRuns(bus, unit, wait) : outcome;
     }
 
     /** A job is also done if a condition of the unit does not hold, or its process exits at once. */
-    private static AgentOutcome stillRuns(Bus bus, String unit, Wait wait) throws DBusException, Late {
+    private static AgentOutcome stillRuns(Bus bus, String unit, UnitWait wait) throws DBusException, Late {
         boolean isReady = !isService(unit)
                 || !wait.ask(() -> bus.serviceProperty(unit, "Type")).matches("simple|exec|idle");
         long now = System.nanoTime();
@@ -161,7 +202,13 @@ public final class SystemdUnits implements AutoCloseable {
     }
 
     /** A unit whose file is gone or broken may still run. Systemd refuses to stop it only if it does not. */
-    private AgentOutcome stop(Bus bus, String unit, Wait wait) throws DBusException, IOException, Late {
+    private AgentOutcome stop(Bus bus, AgentCall call, UnitWait wait)
+            throws DBusException, IOException, Late {
+        var unit = unit(call.agent().type());
+        // A unit that has outlived the kill of its processes needs its ExecStop.
+        if (wait.ask(() -> bus.property(unit, "ActiveState")).matches(RUNNING)) {
+            notes.grantPermit(call.resource());
+        }
         if (!wait.ask(() -> bus.property(unit, "LoadState")).equals("loaded")
                 && wait.ask(() -> bus.property(unit, "ActiveState")).equals("inactive")) {
             Files.deleteIfExists(dropIns(unit).resolve(OURS));
@@ -173,6 +220,7 @@ public final class SystemdUnits implements AutoCloseable {
             job = wait.ask(() -> bus.manager().stopUnit(unit, "ignore-dependencies").getPath());
         }
         var outcome = ended(bus, unit, job, wait);
+        notes.forgetIfStopped(call, outcome);
         if (outcome.code() == ExitCode.OK && Files.deleteIfExists(dropIns(unit).resolve(OURS))
                 && !bus.isMachineStopping()) {
             // The unit has stopped, so do not wait for the reload.
@@ -194,7 +242,7 @@ public final class SystemdUnits implements AutoCloseable {
     }
 
     /** Waits for a job's end. */
-    private static AgentOutcome ended(Bus bus, String unit, String job, Wait wait)
+    private static AgentOutcome ended(Bus bus, String unit, String job, UnitWait wait)
             throws DBusException, Late {
         var result = wait.until(() -> {
             var ended = bus.result(job);
@@ -214,57 +262,6 @@ public final class SystemdUnits implements AutoCloseable {
             }
         } catch (IOException e) {
             LOG.debug("the connection to systemd was not closed: {}", e.getMessage());
-        }
-    }
-
-    /** The action timed out or was cancelled. */
-    private static final class Late extends Exception {
-
-        private static final long serialVersionUID = 1;
-    }
-
-    /** A request to systemd. */
-    @FunctionalInterface
-    private interface Question {
-
-        String ask() throws DBusException;
-    }
-
-    /** Retries requests until a deadline. */
-    private record Wait(long until, BooleanSupplier cancelled) {
-
-        /** Retries while systemd is busy, as during a reload. */
-        String ask(Question question) throws DBusException, Late {
-            while (true) {
-                try {
-                    return question.ask();
-                } catch (NoReply e) {
-                    LOG.debug("systemd is busy: {}", e.getMessage());
-                    pause();
-                }
-            }
-        }
-
-        String until(Question question, Predicate<String> isEnough) throws DBusException, Late {
-            while (true) {
-                var answer = ask(question);
-                if (isEnough.test(answer)) {
-                    return answer;
-                }
-                pause();
-            }
-        }
-
-        private void pause() throws Late {
-            if (cancelled.getAsBoolean() || System.nanoTime() - until > 0) {
-                throw new Late();
-            }
-            try {
-                Thread.sleep(PAUSE);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new Late();
-            }
         }
     }
 }

@@ -174,6 +174,9 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
                 case "ActiveState" -> state == null ? "inactive" : state;
                 case "LoadState" -> loadStates.getOrDefault(name, state == null ? "not-found" : "loaded");
                 case "Type" -> name.startsWith("simple") ? "simple" : "notify";
+                case "Id" -> name;
+                case "Slice" -> name.contains("@") ? "system-web.slice" : "system.slice";
+                case "ControlGroup" -> "active".equals(state) ? "/box/system.slice/" + name : "";
                 default -> throw new IllegalArgumentException(property);
             };
         }

@@ -40,8 +40,12 @@ class SystemdUnitsTest {
     @BeforeEach
     void open() throws IOException, DBusException {
         systemd = FakeSystemd.start(folder);
-        units = new SystemdUnits(systemd.address(), folder.resolve("units"));
+        units = new SystemdUnits(systemd.address(), folder.resolve("units"), notes());
         systemd.states.put("web.service", "inactive");
+    }
+
+    private UnitNotes notes() {
+        return new UnitNotes(folder.resolve("run"), Path.of("/groups"));
     }
 
     private AgentOutcome run(String type, AgentAction action) {
@@ -73,6 +77,51 @@ class SystemdUnitsTest {
         run("web", STOP);
         assertThat(dropIn).doesNotExist();
         await().until(() -> systemd.reloads.get() == 2);
+    }
+
+    @Test
+    void theGuardianKnowsTheGroupOfAUnitThatIsStartingOrWasFound() {
+        var note = folder.resolve("run/units/web");
+        systemd.states.put("web@a.service", "inactive");
+        systemd.results.put("web@a.service", FakeSystemd.NEVER);
+        run("web@a", START, Duration.ofMillis(200));
+        assertThat(note).hasContent("/groups/system.slice/system-web.slice/web@a.service");
+
+        systemd.states.put("web.service", "active");
+        run("web", MONITOR);
+        assertThat(note).hasContent("/groups/box/system.slice/web.service");
+
+        run("web", STOP);
+        assertThat(note).doesNotExist();
+    }
+
+    @Test
+    void theGuardianKnowsTheGroupOfAnInitScriptsUnit() throws IOException {
+        Files.createDirectory(folder.resolve("units"));
+
+        units.watchScript(new AgentCall("web", new AgentName("lsb", "", "nginx"), START, new TreeMap<>(),
+                new TreeMap<>(), Duration.ofSeconds(20)), () -> new AgentOutcome.Exited(ExitCode.OK, "", ""));
+
+        assertThat(folder.resolve("run/units/web")).hasContent("/groups/system.slice/nginx.service");
+    }
+
+    @Test
+    void aUnitThatTheGuardianHasClosedIsNotStarted() throws IOException {
+        Files.createDirectories(folder.resolve("run/closed/web"));
+
+        assertThat(run("web", START)).isInstanceOf(AgentOutcome.CouldNotRun.class);
+        assertThat(systemd.states).containsEntry("web.service", "inactive");
+        assertThat(notes().permit("web")).doesNotExist();
+    }
+
+    @Test
+    void aProbeLetsGoOfAUnitThatTheGuardianHasKilled() throws IOException {
+        run("web", START);
+        Files.delete(notes().permit("web"));
+        systemd.states.put("web.service", "failed");
+
+        assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.NOT_RUNNING);
+        assertThat(folder.resolve("units/web.service.d/50-quorate.conf")).doesNotExist();
     }
 
     /** Systemd waits for the daemon to stop, and the daemon waits for its units. */
@@ -157,7 +206,7 @@ class SystemdUnitsTest {
 
     @Test
     void withoutABusTheReasonIsReported() {
-        try (var nobody = new SystemdUnits("unix:path=" + folder.resolve("nobody"), folder)) {
+        try (var nobody = new SystemdUnits("unix:path=" + folder.resolve("nobody"), folder, notes())) {
             var call = new AgentCall("web", new AgentName("systemd", "", "web"), MONITOR, new TreeMap<>(),
                     new TreeMap<>(), Duration.ofSeconds(20));
             assertThat(nobody.run(call, () -> false)).isInstanceOfSatisfying(AgentOutcome.CouldNotRun.class,
