@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.NearTimeout;
 import org.quorate.api.http.CallRefusal;
@@ -26,6 +27,7 @@ import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
+import org.quorate.state.ownership.Families;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Serving;
 import org.quorate.state.ownership.TermsChanges;
@@ -183,7 +185,21 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
     }
 
     public boolean isSettled() {
-        return view.quorum().isQuorate() && Readiness.isComplete(state.progress())
+        return Readiness.isComplete(state.progress()) && isDecided();
+    }
+
+    /** Whether the actions that are left concern neither these resources nor what must run with them. */
+    public boolean isSettled(List<ResourceId> resources) {
+        var families = new Families(state.configuration());
+        var concerned = resources.stream().flatMap(id -> primitives(id).stream())
+                .flatMap(id -> families.of(id).stream()).map(ResourceId::resource)
+                .collect(Collectors.toSet());
+        return isDecided() && open().stream().noneMatch(
+                action -> action.work().subject().map(id -> concerned.contains(id.resource())).orElse(true));
+    }
+
+    private boolean isDecided() {
+        return view.quorum().isQuorate()
                 && decision.actionsToCome() == 0 && decision.basedOn() >= state.position().relevant()
                 && TermsChanges.awaited(state).isEmpty()
                 && state.nodes().keySet().stream().noneMatch(node -> Graces.protects(state, node));

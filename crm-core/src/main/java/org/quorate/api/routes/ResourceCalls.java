@@ -220,7 +220,8 @@ final class ResourceCalls {
         long index = effect instanceof Effect.At(var at) ? at : 0;
         boolean settled = watch.until(call, () -> {
             var now = ClusterSnapshot.of(control);
-            return now.state().position().index() >= index && now.isSettled();
+            return now.state().position().index() >= index
+                    && (named.isEmpty() ? now.isSettled() : now.isSettled(named));
         }, wait);
         var says = new ArrayList<String>();
         ClusterSnapshot.of(control).open()
