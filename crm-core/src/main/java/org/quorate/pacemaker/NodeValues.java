@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
+import org.quorate.model.DataPosition;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Attributes;
 import org.quorate.state.Command;
@@ -58,8 +59,11 @@ final class NodeValues {
                 .orElse(new TreeMap<>());
     }
 
-    /** The newest value of a public or private attribute. */
+    /** The newest value of a public or private attribute. An absent node keeps its data positions. */
     static Optional<String> find(LocalCluster cluster, NodeName node, String name) {
+        if (!cluster.isMember(node) && name.startsWith(DataPosition.ATTRIBUTE)) {
+            return status(cluster, node).flatMap(known -> Attributes.value(known.attributes(), name));
+        }
         return Attributes.value(stored(cluster, node), name)
                 .or(() -> Optional.ofNullable(of(cluster, node).get(name)));
     }

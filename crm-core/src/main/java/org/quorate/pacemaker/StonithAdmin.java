@@ -24,7 +24,7 @@ final class StonithAdmin {
             .value("delay", "-y").value("tolerance").value("tag", "-T").flag("quiet", "-q")
             .value("confirm", "-C")
             .flag("broadcast", "-b").flag("cleanup", "-c").flag("list-installed", "-I").flag("metadata", "-M")
-            .value("agent", "-a");
+            .value("agent", "-a").value("output-as");
 
     private static final Duration USUAL = Duration.ofMinutes(2);
     private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -38,6 +38,10 @@ final class StonithAdmin {
     }
 
     static ToolStep run(Given given, Files files) {
+        if (!given.text("output-as").orElse("text").equals("text")) {
+            throw new Refused(CrmExit.USAGE, "there is only text; the fencing history is in: "
+                    + "crm_mon --output-as xml, and crm status --json");
+        }
         var cluster = files.cluster();
         var command = new StonithAdmin(given, cluster);
         var what = given.oneOf("list-registered", "fence", "reboot", "last", "history", "confirm",

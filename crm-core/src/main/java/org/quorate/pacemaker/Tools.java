@@ -44,6 +44,11 @@ public final class Tools {
                 throw new Refused(CrmExit.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
             }), entry("stonith_admin", StonithAdmin.OPTIONS, StonithAdmin::run)));
 
+    /** The commands that only name what does their job. */
+    private static final Map<String, String> REPLACED = Map.of("crm_standby",
+            "crm node standby NODE, or crm node online NODE", "crm_rule", "crm resource why RESOURCE",
+            "cibsecret", "crm resource secret RESOURCE set PARAMETER");
+
     private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {
         return Map.entry(name, new Tool(options, work));
     }
@@ -62,7 +67,9 @@ public final class Tools {
         try {
             var tool = TOOLS.get(call.command());
             if (tool == null) {
-                throw new Refused(CrmExit.NOT_IMPLEMENTED, "there is no such command");
+                throw new Refused(CrmExit.NOT_IMPLEMENTED, REPLACED.containsKey(call.command())
+                        ? "Quorate does not have this command; use: " + REPLACED.get(call.command())
+                        : "there is no such command");
             }
             var given = tool.options().parse(call.arguments());
             if (given.has("version")) {

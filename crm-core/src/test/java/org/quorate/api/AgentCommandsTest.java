@@ -183,6 +183,16 @@ class AgentCommandsTest {
                 new AgentShell.Ended(3, "", "stonith_admin: fencing is off (fencing-enabled=false)\n"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"crm_standby -v on, crm node standby", "crm_rule -c -r a, crm resource why",
+            "cibsecret set a b c, crm resource secret", "stonith_admin -H n1 --output-as xml, crm status"})
+    void aCommandThatIsMissingNamesItsReplacement(String line, String replacement) {
+        var ended = shell.sh(line);
+
+        assertThat(ended.exit()).isNotZero();
+        assertThat(ended.toString()).contains(replacement);
+    }
+
     /** With fencing off, a request that is not tolerated fails with 3. */
     @ParameterizedTest
     @CsvSource({"-1, 0", "-10, 3", "60, 3"})
