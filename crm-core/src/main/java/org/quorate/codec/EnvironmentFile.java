@@ -3,11 +3,13 @@ package org.quorate.codec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a file of {@code /etc/default} or {@code /etc/sysconfig}, as far as systemd and a shell agree on its
@@ -21,6 +23,18 @@ public final class EnvironmentFile {
     private static final Pattern COMMENT = Pattern.compile("\\s#.*");
 
     private EnvironmentFile() {}
+
+    /** The variables of {@code default/quorate}. A faulty file must not keep a daemon from its stops. */
+    public static Map<String, String> forAgents(Path etc) {
+        var file = etc.resolve("default/quorate");
+        try {
+            return read(file);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(EnvironmentFile.class).warn("agents get no variables of {}: {}", file,
+                    e.getMessage());
+            return Map.of();
+        }
+    }
 
     /** A missing file has no variables. The last assignment of a name counts. */
     public static SortedMap<String, String> read(Path file) throws IOException {

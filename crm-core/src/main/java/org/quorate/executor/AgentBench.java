@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.agent.AgentCall;
@@ -75,17 +76,19 @@ public final class AgentBench implements AutoCloseable {
      * Makes the folder, which {@link #close} removes.
      *
      * @param usual where the agents are; the folders that agents write to are replaced
+     * @param site the variables that the operator has set for agents
      */
-    public static AgentBench open(Folders usual) throws IOException {
+    public static AgentBench open(Folders usual, Map<String, String> site) throws IOException {
         var folder = Files.createTempDirectory("quorate-agents-");
-        return new AgentBench(folder, settings(folder, usual, folder.resolve("state")),
-                settings(folder, usual, usual.agentState()));
+        return new AgentBench(folder, settings(folder, usual, folder.resolve("state"), site),
+                settings(folder, usual, usual.agentState(), site));
     }
 
-    private static ExecutorSettings settings(Path folder, Folders usual, Path agentState) {
+    private static ExecutorSettings settings(Path folder, Folders usual, Path agentState,
+            Map<String, String> site) {
         var folders = new Folders(usual.ocfRoot(), usual.ourAgents(), usual.helpers(), usual.fenceAgents(),
                 agentState, folder.resolve("run"), usual.etc());
-        return new ExecutorSettings(folders, folder.getFileName().toString(), 1, Tracking.CGROUPS);
+        return new ExecutorSettings(folders, folder.getFileName().toString(), 1, Tracking.CGROUPS, "", site);
     }
 
     /** Connects agents to the daemon at this socket. Their calls then affect the cluster. */

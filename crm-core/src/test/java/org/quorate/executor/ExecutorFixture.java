@@ -19,6 +19,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FenceOutcome;
+import org.quorate.codec.EnvironmentFile;
 import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.executor.folders.ExecutorSettings.Tracking;
@@ -70,7 +71,8 @@ public final class ExecutorFixture implements AutoCloseable {
                 REPOSITORY.resolve("resource-agents/helpers"), fenceAgents, folder.resolve("state"),
                 folder.resolve("run"), folder.resolve("etc"),
                 REPOSITORY.resolve("crm-core/src/main/guardian/quorate-guardian"));
-        var settings = new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4, tracking, openFiles);
+        var settings = new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4, tracking, openFiles,
+                EnvironmentFile.forAgents(folders.etc()));
         Files.createDirectories(folder.resolve("ocf/quorate"));
         return new ExecutorFixture(settings);
     }
@@ -94,7 +96,8 @@ public final class ExecutorFixture implements AutoCloseable {
         settings = new ExecutorSettings(
                 new Folders(folders.ocfRoot(), folders.ourAgents(), folders.helpers(), folders.fenceAgents(),
                         folders.agentState(), run, folders.etc(), folders.guardian()),
-                settings.nodeToken(), settings.parallel(), settings.tracking(), settings.openFiles());
+                settings.nodeToken(), settings.parallel(), settings.tracking(), settings.openFiles(),
+                settings.site());
         executor = open();
     }
 

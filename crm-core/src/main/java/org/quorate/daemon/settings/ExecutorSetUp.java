@@ -1,6 +1,7 @@
 package org.quorate.daemon.settings;
 
 import java.nio.file.Path;
+import org.quorate.codec.EnvironmentFile;
 import org.quorate.executor.folders.ExecutorSettings;
 
 /** Derives the executor's settings from the daemon's settings and environment. */
@@ -17,7 +18,7 @@ public final class ExecutorSetUp {
                 new ExecutorSettings.Folders(ocfRoot, usual.ourAgents(), usual.helpers(), usual.fenceAgents(),
                         folders.run().resolve("agents"), folders.run()),
                 settings.cluster() + "/" + settings.node(), ExecutorSettings.defaultParallel(),
-                settings.tracking(), openFiles());
+                settings.tracking(), openFiles(), EnvironmentFile.forAgents(usual.etc()));
     }
 
     /** The open-file limit with which bin/quorated was started. The JVM raises its own. */

@@ -2,6 +2,7 @@ package org.quorate.executor.folders;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The executor's settings on this node.
@@ -10,9 +11,10 @@ import java.util.List;
  * @param parallel the limit of concurrent operations, and separately of monitors; at least 1
  * @param openFiles the {@code ulimit} of open files for agents and their services; empty to inherit the
  *     daemon's
+ * @param site the variables that the operator has set for agents
  */
 public record ExecutorSettings(Folders folders, String nodeToken, int parallel, Tracking tracking,
-        String openFiles) {
+        String openFiles, Map<String, String> site) {
 
     /**
      * The folders that the executor uses.
@@ -73,6 +75,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
     }
 
     public ExecutorSettings {
+        site = Map.copyOf(site);
         if (parallel < 1) {
             throw new IllegalArgumentException(
                     "the limit of concurrent agents must be at least 1: " + parallel);
@@ -86,7 +89,7 @@ public record ExecutorSettings(Folders folders, String nodeToken, int parallel, 
     }
 
     public ExecutorSettings(Folders folders, String nodeToken, int parallel, Tracking tracking) {
-        this(folders, nodeToken, parallel, tracking, "");
+        this(folders, nodeToken, parallel, tracking, "", Map.of());
     }
 
     /** Twice the number of processors, like Pacemaker's node-action-limit, but at least 4. */

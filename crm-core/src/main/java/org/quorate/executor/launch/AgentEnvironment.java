@@ -1,21 +1,17 @@
 package org.quorate.executor.launch;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.agent.AgentCall;
-import org.quorate.codec.EnvironmentFile;
 import org.quorate.executor.folders.AgentOutput;
 import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.tracking.ResourceCgroups;
 import org.quorate.executor.tracking.ResourceTraces;
 import org.quorate.model.AgentName;
-import org.slf4j.LoggerFactory;
 
 /**
  * The complete environment of an agent: OCF 1.1 section 3, plus what Pacemaker's executor adds, and the
@@ -52,24 +48,12 @@ public final class AgentEnvironment {
         this.settings = settings;
         this.cgroups = cgroups;
         var helpers = settings.folders().helpers().toString();
-        site = site(settings.folders().etc().resolve("default/quorate"));
+        site = new HashMap<>(settings.site());
+        site.keySet().removeIf(RESERVED.asMatchPredicate());
         var path = Stream.of(helpers, site.getOrDefault("PATH", ""), SYSTEM_PATH)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(":"));
         common = Map.of("LC_ALL", "C", "PATH", path, "HA_SBIN_DIR", helpers, NODE_MARK, settings.nodeToken(),
                 "QUORATE_RUN", settings.folders().run().toString());
-    }
-
-    /** A faulty file must not keep a daemon from stopping its resources. */
-    private static Map<String, String> site(Path file) {
-        try {
-            var variables = EnvironmentFile.read(file);
-            variables.keySet().removeIf(RESERVED.asMatchPredicate());
-            return variables;
-        } catch (IOException e) {
-            LoggerFactory.getLogger(AgentEnvironment.class).warn("agents get no variables of {}: {}", file,
-                    e.getMessage());
-            return Map.of();
-        }
     }
 
     Map<String, String> of(AgentCall call) {

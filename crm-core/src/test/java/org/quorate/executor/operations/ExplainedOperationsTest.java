@@ -44,7 +44,7 @@ class ExplainedOperationsTest {
         folder = temporary;
         var folders = new Folders(folder.resolve("ocf"), folder.resolve("ours"), folder.resolve("helpers"),
                 folder.resolve("fence"), folder.resolve("state"), folder.resolve("run"));
-        var settings = new ExecutorSettings(folders, "test", 4, Tracking.MARKS, "");
+        var settings = new ExecutorSettings(folders, "test", 4, Tracking.MARKS);
         for (var made : new Path[]{folders.helpers(), folder.resolve("ocf/resource.d/linbit"),
                 settings.operations(), settings.output(), settings.work()}) {
             Files.createDirectories(made);

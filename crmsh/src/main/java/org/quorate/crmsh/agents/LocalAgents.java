@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.trial.TriedAgent;
+import org.quorate.codec.EnvironmentFile;
 import org.quorate.executor.AgentBench;
 import org.quorate.executor.folders.ExecutorSettings.Folders;
 import org.quorate.language.AgentKnowledge;
@@ -41,7 +42,7 @@ public final class LocalAgents implements AgentKnowledge, AutoCloseable {
     /** Uses the agents in the given folders, without writing there. */
     public static LocalAgents in(Folders folders) {
         try {
-            return new LocalAgents(AgentBench.open(folders));
+            return new LocalAgents(AgentBench.open(folders, EnvironmentFile.forAgents(folders.etc())));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot create the agents' folder: " + e.getMessage(),
                     e);
