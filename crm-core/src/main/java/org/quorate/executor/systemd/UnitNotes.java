@@ -13,7 +13,7 @@ import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.GuardianNotes;
 
 /**
- * Tells the guardian how to end a service that systemd runs (docs/design/isolation.md). Thread-safe, if each
+ * Tells the guardian how to end a service that systemd runs (docs/design/executor.md). Thread-safe, if each
  * resource runs one operation at a time.
  *
  * @param run the run folder
