@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.quorate.agent.check.CheckSettings;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Survival;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.status.ClusterStatus;
@@ -54,7 +57,7 @@ public final class Outlooks {
     private void rehearse(ClusterState state, Instant now) {
         var survival = OutlookCalls.survival(control, state, now);
         if (state.configuration().instances().size() <= MOST_AT_A_GLANCE) {
-            keep(state, sentence(survival), survival);
+            keep(state, sentence(state.configuration(), survival), survival);
         } else if (isRehearsing.compareAndSet(false, true)) {
             // A virtual thread would keep its carrier from the agents' threads.
             Thread.ofPlatform().name("outlook").daemon()
@@ -89,17 +92,24 @@ public final class Outlooks {
         return services.getFirst() + (services.size() > 1 ? " and " + (services.size() - 1) + " more" : "");
     }
 
-    private static String sentence(Survival survival) {
-        var fatal = survival.losses().stream()
-                .filter(loss -> survival.after(List.of(loss)).stream().anyMatch(Fate::isDown)).toList();
+    /** A check serves no client, so it is not missed when its node is. */
+    private static boolean isCheck(Configuration configuration, ResourceId id) {
+        return configuration.primitivesOf(id).stream()
+                .flatMap(member -> configuration.primitive(member).stream())
+                .allMatch(primitive -> primitive.agent().equals(CheckSettings.AGENT));
+    }
+
+    private static String sentence(Configuration configuration, Survival survival) {
+        Function<Loss, List<ResourceId>> stopped = loss -> survival.after(List.of(loss)).stream()
+                .filter(Fate::isDown).map(Fate::service).filter(id -> !isCheck(configuration, id)).toList();
+        var fatal = survival.losses().stream().filter(loss -> !stopped.apply(loss).isEmpty()).toList();
         if (fatal.isEmpty()) {
             return survival.after(List.of()).isEmpty() ? "" : "Every service would survive one more loss.";
         }
-        var down = survival.after(fatal.subList(0, 1)).stream().filter(Fate::isDown).toList();
+        var down = stopped.apply(fatal.getFirst());
         var same = fatal.stream().filter(loss -> loss.getClass() == fatal.getFirst().getClass())
-                .filter(loss -> survival.after(List.of(loss)).stream().filter(Fate::isDown).map(Fate::service)
-                        .toList().contains(down.getFirst().service()));
+                .filter(loss -> stopped.apply(loss).contains(down.getFirst()));
         return "The loss of " + same.map(Loss::text).collect(Collectors.joining(" or ")) + " would stop "
-                + some(down.stream().map(Fate::service).toList()) + "; see: crm survive";
+                + some(down) + "; see: crm survive";
     }
 }

@@ -72,6 +72,19 @@ class OutlooksTest {
         assertThat(verdict().problems()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"ocf:quorate:Check, Every service would survive",
+            "ocf:quorate:Dummy, The loss of n1 would stop"})
+    void aCheckOfOneNodeIsNoService(String agent, String sentence) {
+        serve("blog", "kill");
+        story.configure(Story.primitive("own", agent, Map.of("kind", "script", "target", "true"), Map.of()));
+        prefer("own", "n2", Score.MINUS_INFINITY);
+        prefer("own", "n3", Score.MINUS_INFINITY);
+        settle();
+
+        assertThat(outlooks.of(StatusMaking.of(control, NOON)).toString()).contains(sentence);
+    }
+
     @Test
     void aLargeClusterGetsItsWarningAtALaterPoll() {
         IntStream.range(10, 70).forEach(number -> serve("s" + number, "fence"));
