@@ -121,14 +121,19 @@ public record PairChecks(ClusterState state, Voters voters) {
                         "observes a node of "
                                 + "this cluster, so the survivor would give up when that node dies; name a "
                                 + "third party, such as the gateway")));
+        Observers.of(configuration).stream().map(Primitive::id)
+                .filter(id -> configuration.cloneOf(id).isEmpty())
+                .forEach(id -> warnings.add(new Problem("primitive " + id,
+                        "observes on one node only, and the "
+                                + "other does not go on alone until you clone it: crm configure clone " + id
+                                + "-clone " + id)));
         return warnings;
     }
 
-    /** An observer is a check that runs on every node, and whose attribute is 1 while it passes. */
+    /** An observer is a check whose attribute is 1 while it passes. */
     public static List<Problem> problems(Configuration configuration) {
         return Observers.of(configuration).stream()
                 .filter(one -> !one.agent().equals(CheckSettings.AGENT)
-                        || configuration.cloneOf(one.id()).isEmpty()
                         || !NvSet.unconditional(one.params(), "weight").orElse("0").equals("0"))
                 .map(one -> new Problem("primitive " + one.id(), "an observer must be a cloned "
                         + CheckSettings.AGENT + " without a weight, as in: primitive gateway "

@@ -63,8 +63,25 @@ class PairChecksTest {
 
         assertThat(checks().warnings(configuration).toString().contains("observes a node"))
                 .isEqualTo(isWarned);
-        assertThat(PairChecks.problems(configuration)).singleElement().asString()
-                .contains("must be a cloned");
+    }
+
+    @Test
+    void anObserverCanBeTypedBeforeItsClone() {
+        var configuration = with("gateway", "ocf:quorate:Check", Map.of("target", "192.0.2.1"),
+                Map.of("observer", "true"));
+
+        assertThat(PairChecks.problems(configuration)).isEmpty();
+        assertThat(checks().warnings(configuration).toString()).contains("clone gateway-clone gateway");
+        assertThat(checks().warnings(story.crm("clone gateways gateway").state().configuration()).toString())
+                .doesNotContain("gateway");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ocf:quorate:Dummy, 0", "ocf:quorate:Check, 5"})
+    void anObserverIsACheckWithoutAWeight(String agent, String weight) {
+        assertThat(PairChecks
+                .problems(with("gateway", agent, Map.of("weight", weight), Map.of("observer", "true"))))
+                .singleElement().asString().contains("must be a cloned");
     }
 
     @Test
