@@ -48,6 +48,7 @@ public final class Keepalived {
         reader.findings.leftOut().addAll(confs.warnings());
         if (confs.problems().isEmpty()) {
             reader.all();
+            confs.machines().forEach(machine -> new StoppedChecks(machine, files).report(reader.findings));
         }
         var problems = new ArrayList<>(confs.problems());
         problems.addAll(reader.findings.problems());

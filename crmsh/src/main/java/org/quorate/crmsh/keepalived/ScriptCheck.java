@@ -11,7 +11,6 @@ import org.quorate.agent.check.KeepalivedStops;
 import org.quorate.agent.check.Subject.Habit;
 import org.quorate.crmsh.imported.Word;
 import org.quorate.crmsh.lint.MachineFacts;
-import org.quorate.crmsh.lint.MachineFacts.Look;
 import org.quorate.model.text.Durations;
 
 /**
@@ -28,15 +27,8 @@ record ScriptCheck(Statement definition, NodeConf machine, MachineFacts files) {
         return definition.value("script").orElse(definition.keyword().with(""));
     }
 
-    /** The script's text, from its place on this machine, or else from the folder of the node's file. */
     private Optional<String> text() {
-        var path = KeepalivedStops.call(command().text().strip()).file();
-        var folder = machine.file().substring(0, machine.file().lastIndexOf('/') + 1);
-        return Stream.of(path, folder + path.substring(path.lastIndexOf('/') + 1))
-                .filter(_ -> path.startsWith("/"))
-                .map(files::look)
-                .flatMap(look -> look instanceof Look.Found(var script) ? script.stream() : Stream.empty())
-                .findFirst();
+        return ScriptCommands.text(command(), machine, files);
     }
 
     /** Whether it gives up the addresses of all instances by stopping keepalived. */

@@ -5,7 +5,11 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.quorate.agent.check.KeepalivedStops;
 import org.quorate.crmsh.imported.Word;
+import org.quorate.crmsh.lint.MachineFacts;
+import org.quorate.crmsh.lint.MachineFacts.Look;
 import org.quorate.model.text.ShellWord;
 
 /** Turns the commands of keepalived, which it runs without a shell, into shell commands. */
@@ -37,6 +41,17 @@ final class ScriptCommands {
         return command.text().contains("/dev/tcp/") || command.text().contains("/dev/udp/")
                 ? "bash -c " + ShellWord.of(command.text().strip())
                 : command.text().strip();
+    }
+
+    /** The script's text, from its place on this machine, or else from the folder of the node's file. */
+    static Optional<String> text(Word command, NodeConf machine, MachineFacts files) {
+        var path = KeepalivedStops.call(command.text().strip()).file();
+        var folder = machine.file().substring(0, machine.file().lastIndexOf('/') + 1);
+        return Stream.of(path, folder + path.substring(path.lastIndexOf('/') + 1))
+                .filter(_ -> path.startsWith("/"))
+                .map(files::look)
+                .flatMap(look -> look instanceof Look.Found(var script) ? script.stream() : Stream.empty())
+                .findFirst();
     }
 
     static boolean needsShell(Word command) {

@@ -76,6 +76,10 @@ final class VirtualServers {
                     .findFirst().ifPresent(line -> daemons.put(machine.node(), line));
         }
         byService.values().forEach(blocks -> take(blocks, holders));
+        if (!byService.isEmpty() || !daemons.isEmpty()) {
+            findings.note(
+                    "unlike keepalived, the cluster needs the package ipvsadm on each node that balances");
+        }
         if (!daemons.isEmpty()) {
             drafts.cloned(drafts.primitive(drafts.id("connections"), AgentName.ocf("quorate", "IpvsSync"),
                     PerNode.of(daemons, (_, line) -> synchronization(line)), INTERVAL), daemons.keySet());

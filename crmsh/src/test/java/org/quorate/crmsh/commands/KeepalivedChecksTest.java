@@ -62,6 +62,20 @@ class KeepalivedChecksTest extends KeepalivedImporting {
     }
 
     @ParameterizedTest
+    @CsvSource({"notify_backup, systemctl stop httpd, true", "notify, service httpd stop, true",
+            "notify_backup, /etc/init.d/httpd stop, true", "notify_backup, killall -9 httpd, true",
+            "notify_backup, systemctl stop httpd.service, true", "notify_backup, systemctl stop http, false",
+            "notify_backup, # systemctl stop httpd, false", "notify_fault, systemctl stop httpd, false"})
+    void aScriptThatStopsWhatIsCheckedIsNamed(String call, String line, boolean isNamed) throws IOException {
+        var script = file("told.sh", "#!/bin/sh\n" + line + "\n");
+
+        imported("vrrp_script chk {\n script \"pidof httpd\"\n}\n"
+                + instance("MASTER", 150, "track_script {\n chk\n }\n" + call + " \"" + script + " x\""));
+
+        assertThat(warnings().contains("stops httpd, which 'chk' checks")).isEqualTo(isNamed);
+    }
+
+    @ParameterizedTest
     @CsvSource({"10.0.0.111, true", "10.0.0.255, false"})
     void aBroadcastAddressThatIsAHostsIsNamed(String broadcast, boolean isNamed) throws IOException {
         imported(instance("MASTER", 150, "").replace("/24", "/24 brd " + broadcast));
