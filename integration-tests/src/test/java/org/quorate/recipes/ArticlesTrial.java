@@ -41,7 +41,7 @@ class ArticlesTrial {
     }
 
     @Test
-    void theAzureEndpointFollowsAStopAndAPowerOff() throws IOException {
+    void theAzureEndpointFollowsAStopACutAndAPowerOff() throws IOException {
         start(TwoMachines.NAMESPACES);
         var script = lines("002", 149, 254).replace("/var/log/", "/run/site/");
         for (var node : Map.of("n1", "n2", "n2", "n1").entrySet()) {
@@ -54,6 +54,11 @@ class ArticlesTrial {
         site.test.crm(site.test.node("n1"), "cluster", "stop");
         awaitEndpoint("n2");
         site.test.mend();
+        awaitEndpoint("n1");
+
+        site.test.node("n1").cutLink();
+        awaitEndpoint("n2");
+        site.test.node("n1").healLink();
         awaitEndpoint("n1");
 
         site.test.node("n1").kill9();

@@ -123,6 +123,7 @@ class RecipesTrial {
         });
         database.start(site.test.cluster());
         site.test.mend();
+        site.addFenceDevice();
         site.importHaresources("n1 drbddisk::mysql Filesystem::/dev/drbd0::/srv/mysql::ext4 "
                 + "mysqld " + TwoMachines.ADDRESS + "/24/eth0");
         var writer = database.poll(site.test.lab());

@@ -50,11 +50,13 @@ final class TwoMachines implements AutoCloseable {
         PowerSwitch.install(node);
     }
 
-    void importHaresources(String line) throws IOException {
-        var node = test.node("n1");
-        test.crm(node, "configure", "primitive", "power", "stonith:fence_lab", "params",
+    void addFenceDevice() throws IOException {
+        test.crm(test.node("n1"), "configure", "primitive", "power", "stonith:fence_lab", "params",
                 "pcmk_host_list=n1,n2");
-        test.crm(node, "import", "haresources", write("haresources", line + "\n"),
+    }
+
+    void importHaresources(String line) throws IOException {
+        test.crm(test.node("n1"), "import", "haresources", write("haresources", line + "\n"),
                 write("ha.cf", "node n1 n2\nauto_failback on\n"), "--load");
     }
 

@@ -56,6 +56,8 @@ public final class Haresources {
     private final List<Problem> problems;
     private final Map<String, Word> seen = new TreeMap<>();
     private final Map<String, ResourceId> disks = new TreeMap<>();
+    /** The resource or group of each line. */
+    private final List<ResourceId> tops = new ArrayList<>();
     private final List<Word> killed = new ArrayList<>();
     private final LinkedHashMap<NodeName, NodeEntry> nodes = new LinkedHashMap<>();
 
@@ -76,7 +78,8 @@ public final class Haresources {
             MachineFacts machine) {
         var settings = HaCf.read(haCf);
         var reader = new Haresources(settings, agents, machine);
-        Lines.of(haresources).forEach(reader::line);
+        var lines = Lines.of(haresources);
+        lines.forEach(reader::line);
         reader.ping();
         var problems = new ArrayList<>(reader.problems);
         if (reader.resources.isEmpty() && problems.isEmpty()) {
@@ -86,7 +89,14 @@ public final class Haresources {
         problems.addAll(settings.problems());
         var leftOut = new ArrayList<>(reader.primitives.leftOut());
         leftOut.addAll(settings.leftOut());
-        if (!reader.killed.isEmpty()) {
+        boolean isShared = mayRunTwice(settings, lines) && !reader.tops.isEmpty();
+        if (isShared) {
+            reader.tops.forEach(top -> reader.setMeta(top, "exclusivity", "at-least-one"));
+            leftOut.add(lines.getFirst().getFirst()
+                    .problem("as in Heartbeat without stonith, both nodes run the "
+                            + "resources while they cannot reach each other; if one of them writes shared data, take "
+                            + "out exclusivity=at-least-one, and add a witness, a fence device or an arbiter"));
+        } else if (!reader.killed.isEmpty()) {
             leftOut.add(reader.killed.getFirst().problem("as in Heartbeat without stonith, "
                     + reader.killed.stream().map(Word::text).distinct().collect(Collectors.joining(", "))
                     + " will be taken over without fencing, once the lost node has killed the processes; "
@@ -95,13 +105,20 @@ public final class Haresources {
         }
         var configuration = Configuration.EMPTY.withNodes(List.copyOf(reader.nodes.values()))
                 .withResources(reader.resources).withConstraints(reader.constraints);
-        var notes = configuration.nodes().size() == 2
+        var notes = configuration.nodes().size() == 2 && !isShared
                 ? List.of(new Problem("",
                         "two machines: these resources fail over only with a fence device or "
                                 + "an arbiter; an address without data needs neither if it has "
                                 + "exclusivity=at-least-one"))
                 : List.<Problem>of();
         return new Imported(configuration, notes, leftOut, problems);
+    }
+
+    /** Two nodes without stonith took over without proof. That is kept, unless the file has data. */
+    private static boolean mayRunTwice(HaCf settings, List<List<Word>> lines) {
+        return settings.nodes().size() == 2 && settings.fencing() == HaCf.Fencing.NONE
+                && lines.stream().flatMap(words -> words.stream().skip(1)).map(ResourceItem::of)
+                        .noneMatch(ScriptAgents::seemsToKeepData);
     }
 
     private void add(NodeName node) {
@@ -190,7 +207,8 @@ public final class Haresources {
             return;
         }
         var top = members.size() == 1 ? members.getFirst() : group(members);
-        setFailback(top);
+        tops.add(top);
+        setMeta(top, "resource-stickiness", settings.failback() == HaCf.Failback.STAYS ? STAYS : "0");
         constraints.add(location(top, node, Extras.NONE));
         clones.forEach(clone -> follow(top, clone));
     }
@@ -201,11 +219,10 @@ public final class Haresources {
         return id;
     }
 
-    private void setFailback(ResourceId top) {
-        var value = settings.failback() == HaCf.Failback.STAYS ? STAYS : "0";
+    private void setMeta(ResourceId top, String name, String value) {
         resources.replaceAll(resource -> resource.id().equals(top)
                 ? resource.withMeta(List.of(resource.meta().stream().findFirst()
-                        .orElse(NvSet.of(Map.of())).with("resource-stickiness", value)))
+                        .orElse(NvSet.of(Map.of())).with(name, value)))
                 : resource);
     }
 

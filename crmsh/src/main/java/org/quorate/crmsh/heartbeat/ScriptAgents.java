@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.quorate.model.AgentName;
 
 /** Maps Heartbeat's bundled scripts to agents, and their arguments to parameters. */
@@ -21,7 +22,16 @@ final class ScriptAgents {
             "the connections of an LVS director are not synchronized; clients reconnect after a failover",
             "hto-mapfuncs", "it is a helper of other scripts, not a resource");
 
+    /** The names of scripts that seem to keep data. A wrong match only costs the need for fencing. */
+    private static final Pattern DATA = Pattern
+            .compile("(?i)drbd|disk|filesystem|mount|lvm|raid|scsi|evms|multipath"
+                    + "|[nz]fs|sql|maria|postgres|mongo|redis|oracle|db2|^icp$");
+
     private ScriptAgents() {}
+
+    static boolean seemsToKeepData(ResourceItem item) {
+        return DATA.matcher(item.script()).find();
+    }
 
     private static Map<String, Known> known() {
         var known = new TreeMap<String, Known>();

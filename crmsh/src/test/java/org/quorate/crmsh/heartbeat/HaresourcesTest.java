@@ -63,6 +63,20 @@ class HaresourcesTest {
         assertThat(text(imported)).contains("meta resource-stickiness=0").doesNotContain("isolation");
     }
 
+    @ParameterizedTest
+    @CsvSource({"a AzureEndpoint, node a b, true", "a 10.0.0.9 httpd MailTo::root, node a b, true",
+            "a AzureEndpoint, node a b c, false", "a AzureEndpoint, node a b;stonith_host * ssh, false",
+            "a 10.0.0.9 mysqld, node a b, false", "a LVM::vg0 httpd, node a b, false",
+            "a httpd;b Filesystem::/dev/sdb::/srv::ext4, node a b, false",
+            "a drbdupper::r0, node a b, false"})
+    void twoNodesWithoutStonithOrDataTakeOverWithoutProof(String lines, String haCf, boolean isShared) {
+        var imported = read(lines.replace(';', '\n'), haCf.replace(';', '\n'), AgentKnowledge.NONE);
+
+        assertThat(Validation.problems(imported.configuration())).isEmpty();
+        assertThat(text(imported).contains("exclusivity=at-least-one")).isEqualTo(isShared);
+        assertThat(said(imported.leftOut()).toString().contains("both nodes run")).isEqualTo(isShared);
+    }
+
     @Test
     void makesTheDiskOfALineAPromotableCloneThatTheGroupFollows() {
         var imported = read(DATABASE, "node VM1 VM2\nauto_failback off\n", AgentKnowledge.NONE);
