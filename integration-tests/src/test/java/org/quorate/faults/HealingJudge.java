@@ -12,6 +12,7 @@ final class HealingJudge {
     /** The time from the end of the last fault. The cluster waits a minute for a node that is restarting. */
     static Duration limit(StormRound round) {
         return Duration.ofMinutes(round.machine().slowness() + (round.hasRestart() ? 1L : 0L))
+                .multipliedBy(round.machine().recipe().isPresent() && !round.machine().isVirtual() ? 3 : 1)
                 .plusMillis(300L * round.machine().resources());
     }
 

@@ -123,6 +123,7 @@ final class NoHarmJudge {
             case STOPPED, ADDRESS -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
             case DATA ->
                 isYoung || (seen.round().stopsDataAfterItsGrace() && isPastGrace(run.node(), run.until()));
+            case OF_GALERA -> !seen.blows().isEmpty();
             case AT_LEAST_ONE -> isAlsoElsewhere(run)
                     || (!isLastOfTwo(run) && (isYoung || (!isKept && endsIn(run, lost(run.node())))));
         };
@@ -141,7 +142,7 @@ final class NoHarmJudge {
     private boolean wasAsked(Running run) {
         long end = run.until() + GONE;
         return seen.wasAsked(Chore.Kind.MOVE, run.resource(), end)
-                || seen.wasAsked(Chore.Kind.MOVE, StormService.DATABASE_GROUP, end)
+                || seen.wasAsked(Chore.Kind.MOVE, StormRound.moved(seen.round().machine()), end)
                 || seen.wasAsked(Chore.Kind.DELETE, run.resource(), end)
                 || seen.wasAsked(Chore.Kind.STANDBY, run.node(), end);
     }

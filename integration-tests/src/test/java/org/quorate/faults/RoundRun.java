@@ -45,8 +45,9 @@ final class RoundRun {
         this.cluster = cluster;
         operator = new StormOperator(cluster, round, this::tell);
         hearing = cluster instanceof CanaryCluster canaries && round.seed() != StormRound.SCRIPTED
-                ? Optional.of(new Hearing(canaries, round))
-                : Optional.empty();
+                && !round.machine().hasServer()
+                        ? Optional.of(new Hearing(canaries, round))
+                        : Optional.empty();
     }
 
     /** Plays a round on the product as it is. */
@@ -77,6 +78,13 @@ final class RoundRun {
         var unready = cluster.hasServed() ? List.<String>of() : run.configure(cluster.configuration());
         run.judgedFrom = Micros.now() - NoHarmJudge.GONE;
         return run.play(unready, HealingJudge.limit(round));
+    }
+
+    /** Plays a round on a recipe that is whole. */
+    static RoundResult play(StormRound round, RecipeSite site) throws IOException, InterruptedException {
+        var run = new RoundRun(round, site.cluster());
+        run.judgedFrom = Micros.now() - NoHarmJudge.GONE;
+        return run.play(List.of(), HealingJudge.limit(round));
     }
 
     /** @param unready what is wrong before any fault */
@@ -269,7 +277,7 @@ final class RoundRun {
         var wrong = new ArrayList<>(unsettled());
         wrong.addAll(cluster.unwitnessed());
         wrong.addAll(cluster.unhealthy(wanted));
-        return wrong;
+        return wrong.isEmpty() ? cluster.faultsOfTheData() : wrong;
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
@@ -25,7 +26,7 @@ import org.quorate.witness.LabWitness;
  * The machines that a storm hits. A node that gets power boots by itself, and a supervisor runs its daemon as
  * systemd would.
  */
-abstract sealed class StormCluster implements AutoCloseable permits CanaryCluster, DatabaseCluster {
+abstract sealed class StormCluster implements AutoCloseable permits CanaryCluster, DrbdCluster {
 
     static final Duration BOOT_LIMIT = Duration.ofMinutes(3);
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -39,6 +40,7 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
     private final Thread firmware = Thread.ofPlatform().daemon().name("firmware")
             .unstarted(this::keepBooting);
     private volatile boolean hasEnded;
+    private Supplier<List<String>> dataCheck = List::of;
 
     StormCluster(ClusterUnderTest test, StormShape shape) throws IOException {
         this.test = test;
@@ -60,6 +62,15 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
 
     /** What is wrong with these resources now. */
     abstract List<String> unhealthy(List<String> wanted) throws IOException;
+
+    /** Sets what finds the faults of a real server's data, once all resources run. */
+    void checkDataWith(Supplier<List<String>> check) {
+        dataCheck = check;
+    }
+
+    List<String> faultsOfTheData() {
+        return dataCheck.get();
+    }
 
     /** Boots a machine whose settings are in place, now and after each power loss. */
     void add(LabNode node) throws IOException {

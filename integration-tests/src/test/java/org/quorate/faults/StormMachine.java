@@ -3,14 +3,16 @@ package org.quorate.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * What the nodes of a round are like, from their boot on.
  *
  * @param crowd the number of idle processes on n1, which serves most resources
+ * @param recipe what they run in place of canaries, or of MySQL on DRBD
  */
-record StormMachine(int crowd, int resources, List<Trait> traits) {
+record StormMachine(int crowd, int resources, List<Trait> traits, Optional<Recipe> recipe) {
 
     enum Trait {
         /** Two endless loops for each core. */
@@ -32,6 +34,15 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     StormMachine {
         traits = List.copyOf(traits);
+    }
+
+    StormMachine(int crowd, int resources, List<Trait> traits) {
+        this(crowd, resources, traits, Optional.empty());
+    }
+
+    /** Whether it runs a real server. One such cluster goes through many rounds. */
+    boolean hasServer() {
+        return isVirtual() || recipe.isPresent();
     }
 
     boolean has(Trait trait) {
@@ -59,8 +70,8 @@ record StormMachine(int crowd, int resources, List<Trait> traits) {
 
     @Override
     public String toString() {
-        if (isVirtual()) {
-            return "MySQL on DRBD";
+        if (hasServer()) {
+            return recipe.map(Recipe::toString).orElse("MySQL on DRBD");
         }
         return resources + " resources, " + crowd + " other processes" + traits.stream()
                 .map(trait -> ", " + trait.name().toLowerCase(Locale.ROOT).replace('_', ' '))

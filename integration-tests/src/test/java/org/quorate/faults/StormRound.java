@@ -45,6 +45,10 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         return draw(seed, shape, StormMachine.OF_A_DATABASE, new SplittableRandom(seed));
     }
 
+    static StormRound drawFor(long seed, Recipe recipe) {
+        return draw(seed, recipe.shape(), recipe.machine(), new SplittableRandom(seed));
+    }
+
     private static StormRound draw(long seed, StormShape shape, StormMachine machine, SplittableRandom dice) {
         int count = dice.nextInt(1, 4);
         var blows = new ArrayList<Blow>();
@@ -66,7 +70,7 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         var kind = oneOf(dice,
                 Stream.of(Blow.Kind.values()).filter(each -> each != Blow.Kind.FIRST_NETWORK_LOST)
                         .filter(each -> each.hitsWitness() == hitsWitness)
-                        .filter(each -> !machine.isVirtual() || each.reachesVirtualMachines()).toList());
+                        .filter(each -> !machine.hasServer() || each.reachesVirtualMachines()).toList());
         var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
         int lengthMs = switch (kind) {
             case LOSS, FLAPPING, TCP_CUT, LARGE_PACKETS_CUT, CLOCK_STEP, DISK_FULL, DISK_READ_ONLY,
@@ -93,11 +97,11 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         // A newcomer would get the machine on which the object store runs.
         var kind = oneOf(dice, Stream.of(Chore.Kind.values())
                 .filter(each -> each != Chore.Kind.JOIN || !shape.hasObjectStore())
-                .filter(each -> !machine.isVirtual() || each.canBeRepeated()).toList());
+                .filter(each -> !machine.hasServer() || each.canBeRepeated()).toList());
         var services = StormService.of(shape, Math.min(machine.resources(), 8));
         var target = switch (kind) {
             case MOVE, DELETE ->
-                machine.isVirtual() ? StormService.DATABASE_GROUP : oneOf(dice, services).name();
+                machine.hasServer() ? moved(machine) : oneOf(dice, services).name();
             case RESTART -> oneOf(dice, shape.voters());
             default -> oneOf(dice, shape.dataNodes());
         };
@@ -105,22 +109,29 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
                 Duration.ofMillis(dice.nextBoolean() ? 0 : dice.nextLong(latest.toMillis())));
     }
 
+    /** What an operator names to move a real server with all that belongs to it. */
+    static String moved(StormMachine machine) {
+        return machine.recipe().map(Recipe::moved).orElse(StormService.DATABASE_GROUP);
+    }
+
     private static <T> T oneOf(SplittableRandom dice, List<T> choices) {
         return choices.get(dice.nextInt(choices.size()));
     }
 
     List<StormService> services() {
-        return machine.isVirtual() ? StormService.OF_A_DATABASE : StormService.of(shape, machine.resources());
+        return machine.recipe().map(Recipe::services).orElseGet(() -> machine.isVirtual()
+                ? StormService.OF_A_DATABASE
+                : StormService.of(shape, machine.resources()));
     }
 
-    /** As in config-examples/mysql-drbd, where only a watchdog guards the data. */
+    /** As in config-examples/mysql-drbd and the replicating recipes, which have no fence device. */
     boolean stopsDataAfterItsGrace() {
-        return machine.isVirtual() && !shape.isPair();
+        return machine.recipe().isPresent() ? !machine.isVirtual() : machine.isVirtual() && !shape.isPair();
     }
 
     /** The word for {@code --shape}. */
     String shapeName() {
-        return (machine.isVirtual() ? DATABASE : "") + shape;
+        return machine.recipe().map(Recipe::toString).orElse((machine.isVirtual() ? DATABASE : "") + shape);
     }
 
     StormService.Kind kindOf(String resource) {

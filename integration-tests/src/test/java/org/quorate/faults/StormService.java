@@ -22,11 +22,13 @@ record StormService(String name, Kind kind, Manner manner, String home) {
         /** Is left alone until its node is fenced. */
         DATA,
         /** An address that may be on both sides of a cut. */
-        AT_LEAST_ONE;
+        AT_LEAST_ONE,
+        /** An address that leaves a node of Galera without Galera's own quorum, which no judge sees. */
+        OF_GALERA;
 
         /** Whether another node takes it over after a wait, without fencing. */
         boolean isLeased() {
-            return this == PAUSED || this == STOPPED || this == ADDRESS;
+            return this == PAUSED || this == STOPPED || this == ADDRESS || this == OF_GALERA;
         }
     }
 
@@ -78,7 +80,7 @@ record StormService(String name, Kind kind, Manner manner, String home) {
             case PAUSED -> canary;
             case STOPPED -> canary + " meta on-lease-loss=stop";
             case DATA -> canary + " meta isolation=fence";
-            case ADDRESS -> "ocf:quorate:IPaddr params ip=" + ip();
+            case ADDRESS, OF_GALERA -> "ocf:quorate:IPaddr params ip=" + ip();
             case AT_LEAST_ONE -> "ocf:quorate:IPaddr params ip=" + ip() + " meta exclusivity=at-least-one";
         } + " op monitor interval=10s\nlocation " + name + "-home " + name + " 100: " + home + "\n";
     }
@@ -86,7 +88,7 @@ record StormService(String name, Kind kind, Manner manner, String home) {
     /** Empty unless it is an address. */
     String ip() {
         return switch (kind) {
-            case ADDRESS -> "10.77.0.100";
+            case ADDRESS, OF_GALERA -> "10.77.0.100";
             case AT_LEAST_ONE -> "10.77.0.101";
             case PAUSED, STOPPED, DATA -> "";
         };

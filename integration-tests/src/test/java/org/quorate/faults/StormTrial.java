@@ -17,6 +17,10 @@ class StormTrial {
 
     /** Its machines take minutes to set up, so they are kept until a round fails. */
     private @Nullable DatabaseCluster database;
+    private @Nullable RecipeSite site;
+
+    /** The set-up of a recipe does not count. */
+    private long end;
 
     private static String setting(String name) {
         return Objects.requireNonNull(System.getenv(name), name + " is missing; ./verify --storm sets it");
@@ -25,18 +29,14 @@ class StormTrial {
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void noJudgeObjectsToAnyRound() throws IOException, InterruptedException {
-        long end = Micros.now() + TimeUnit.MINUTES.toMicros(Long.parseLong(setting("QUORATE_MINUTES")));
+        end = Micros.now() + TimeUnit.MINUTES.toMicros(Long.parseLong(setting("QUORATE_MINUTES")));
         long first = Long.parseLong(setting("QUORATE_SEED"));
         var shape = setting("QUORATE_SHAPE");
         var failed = new ArrayList<String>();
         var margins = new LongSummaryStatistics();
         long seed = first;
         do {
-            var result = shape.startsWith(StormRound.DATABASE)
-                    ? playOnDatabase(StormRound.drawForDatabase(seed,
-                            StormShape.named(shape.substring(StormRound.DATABASE.length()))))
-                    : RoundRun.play(StormRound.draw(seed,
-                            shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape)));
+            var result = play(seed, shape);
             ProgressPrinter.say(result.summary());
             result.margin().ifPresent(margins);
             if (!result.hasPassed()) {
@@ -49,6 +49,42 @@ class StormTrial {
                 + seed
                 + (margins.getCount() == 0 ? "" : ", least margin: " + Micros.asSeconds(margins.getMin())));
         assertThat(failed).as("the commands that repeat the failed rounds").isEmpty();
+    }
+
+    private RoundResult play(long seed, String shape) throws IOException, InterruptedException {
+        var recipe = Recipe.named(shape);
+        if (recipe.isPresent()) {
+            return playOnRecipe(seed, recipe.get());
+        }
+        return shape.startsWith(StormRound.DATABASE)
+                ? playOnDatabase(StormRound.drawForDatabase(seed,
+                        StormShape.named(shape.substring(StormRound.DATABASE.length()))))
+                : RoundRun.play(StormRound.draw(seed,
+                        shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape)));
+    }
+
+    private RoundResult playOnRecipe(long seed, Recipe recipe) throws IOException, InterruptedException {
+        if (site == null) {
+            long begun = Micros.now();
+            site = new RecipeSite(recipe);
+            site.setUp();
+            end += Micros.now() - begun;
+        }
+        var result = RoundRun.play(StormRound.drawFor(seed, recipe), site);
+        if (!result.hasPassed()) {
+            site.keepServerLogs(result.folder());
+            closeSite();
+        }
+        return result;
+    }
+
+    @AfterEach
+    void closeSite() throws IOException {
+        if (site != null) {
+            ProgressPrinter.say(site.summary());
+            site.close();
+            site = null;
+        }
     }
 
     private RoundResult playOnDatabase(StormRound round) throws IOException, InterruptedException {

@@ -84,7 +84,7 @@ final class TruthJudge {
     /** A canary's agent reports the start as soon as the process exists. Its first sign comes later. */
     private static long firstSignWithin(StormService service) {
         return switch (service.kind()) {
-            case ADDRESS, AT_LEAST_ONE -> 0;
+            case ADDRESS, OF_GALERA, AT_LEAST_ONE -> 0;
             case PAUSED, STOPPED, DATA ->
                 NoHarmJudge.GONE + (service.manner() == StormService.Manner.LATE_LOGIN ? Micros.SECOND : 0);
         };

@@ -44,18 +44,23 @@ final class MachineRoom {
         here.resolve("machine-init.sh").toFile().setExecutable(true);
         Files.write(Files.createDirectory(here.resolve(SHARED)).resolve("disk"), new byte[SHARED_DISK_BYTES]);
         for (var name : machines) {
-            var calls = Files.createDirectories(here.resolve(name).resolve("calls"));
-            for (var script : List.of("begin.sh", "systemd.sh", "console.pl", "shared-disk.pl")) {
-                Files.writeString(calls.resolve(script), BundledScript.of(Lab.class, script));
-            }
-            try (var device = new RandomAccessFile(calls.resolve("block").toFile(), "rw")) {
-                device.setLength(BLOCK_DEVICE_BYTES);
-            }
+            furnish(name);
         }
         Commands.require(holder.enter(asRoot,
                 List.of("sh", "-c", BundledScript.of(Lab.class, "machine-room.sh"), "sh", ROOM.toString(),
                         hasWideRegisters() ? "wide" : "known")),
                 LIMIT);
+    }
+
+    /** Makes one machine's command folder and block device. */
+    void furnish(String name) throws IOException {
+        var calls = Files.createDirectories(calls(name));
+        for (var script : List.of("begin.sh", "systemd.sh", "console.pl", "shared-disk.pl")) {
+            Files.writeString(calls.resolve(script), BundledScript.of(Lab.class, script));
+        }
+        try (var device = new RandomAccessFile(calls.resolve("block").toFile(), "rw")) {
+            device.setLength(BLOCK_DEVICE_BYTES);
+        }
     }
 
     /** What the host must have installed. */

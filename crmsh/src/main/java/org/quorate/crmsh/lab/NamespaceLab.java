@@ -117,6 +117,16 @@ public final class NamespaceLab implements Lab {
         }
     }
 
+    /** Boots a client with a kernel of its own, at the address after the nodes'. Some must be machines. */
+    public MachineNode bootClientMachine() throws IOException {
+        var name = "desktop";
+        new MachineRoom(holder, LabPlan.Init.LAB).furnish(name);
+        var machine = new MachineNode(this, new PluggedNode.Place(name, nodes.size() + 1, memoryDisk(name)),
+                LabPlan.Init.LAB);
+        machine.revive();
+        return machine;
+    }
+
     /** Makes a port of the lab reachable from this machine. */
     public Relay relay(String address, int port) throws IOException {
         return new Relay(client, address, port);

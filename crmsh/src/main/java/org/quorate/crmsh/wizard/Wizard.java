@@ -14,12 +14,13 @@ import org.quorate.model.text.Suggestion;
  * A configuration template that an operator fills in.
  *
  * @param needs the prerequisites on the nodes
- * @param template statements with placeholders: {@code {id}} anywhere, and {@code name={input}} as a whole
- *     word
+ * @param template statements with placeholders: {@code {id}} and {@code {unit}} anywhere, and
+ *     {@code name={input}} as a whole word, in which letters and {@code ://} may come before the input
  */
 public record Wizard(String name, String title, String needs, List<Input> inputs, String template) {
 
-    private static final Pattern GAP = Pattern.compile("\\{id}|( \\w+=)\\{(\\w+)}");
+    private static final Pattern GAP = Pattern.compile("\\{(id|unit)}|( \\w+=)(\\w+://|)\\{(\\w+)}");
+    private static final Pattern UNIT = Pattern.compile("[\\w@.-]*");
 
     /**
      * A parameter of a wizard.
@@ -27,6 +28,10 @@ public record Wizard(String name, String title, String needs, List<Input> inputs
      * @param fallback the value if none is given; if it is empty too, the agent's default applies
      */
     public record Input(String name, String help, boolean isRequired, String fallback) {
+
+        public boolean isSecret() {
+            return name.equals("password");
+        }
 
         static Input required(String name, String help) {
             return new Input(name, help, true, "");
@@ -49,6 +54,9 @@ public record Wizard(String name, String title, String needs, List<Input> inputs
         if (!id.isEmpty() && !ResourceId.isValid(id)) {
             problems.add("'" + id + "' is not an id; use letters, digits, '-', '_' and '.'");
         }
+        if (!UNIT.matcher(value("unit", given)).matches()) {
+            problems.add("'" + value("unit", given) + "' is not the name of a unit, such as nginx");
+        }
         var ip = value("ip", given);
         if (!ip.isEmpty() && IpAddress.parse(ip).isEmpty()) {
             problems.add("'" + ip + "' is not an IP address; the prefix length goes in cidr_netmask=");
@@ -65,10 +73,12 @@ public record Wizard(String name, String title, String needs, List<Input> inputs
     public String text(Map<String, String> given) {
         return GAP.matcher(template).replaceAll(gap -> {
             if (gap.group(2) == null) {
-                return Matcher.quoteReplacement(value("id", given));
+                return Matcher.quoteReplacement(value(gap.group(1), given));
             }
-            var value = value(gap.group(2), given).replace("\\", "\\\\").replace("\"", "\\\"");
-            return value.isEmpty() ? "" : Matcher.quoteReplacement(gap.group(1) + '"' + value + '"');
+            var value = value(gap.group(4), given).replace("\\", "\\\\").replace("\"", "\\\"");
+            return value.isEmpty()
+                    ? ""
+                    : Matcher.quoteReplacement(gap.group(2) + '"' + gap.group(3) + value + '"');
         });
     }
 

@@ -3,6 +3,7 @@
 # Each attempt prints its end time (CLOCK_MONOTONIC, in microseconds), then "ok" and the server's host name,
 # or "fail" and the reason. The number of "ok" lines therefore equals the last row that must never be lost.
 # usage: writer.pl LIMIT-MS CLIENT [ARGUMENT]...      the client program, as it connects to the server
+# For another server than MySQL, $STATEMENT writes the row ROW and prints "written by NAME".
 use strict;
 use warnings;
 use IPC::Open2;
@@ -11,6 +12,9 @@ use Time::HiRes;
 my ($limit, @client) = @ARGV;
 my ($pid, $to, $from);
 my $row = 1;
+# Rewrite a row left by an earlier attempt, because a server can show rows that are not on its disk yet.
+my $statement = $ENV{STATEMENT} // 'insert into written values (ROW, now(6)) on duplicate key update at = now(6);'
+    . " select concat('written by ', \@\@hostname);";
 $| = 1;
 $SIG{PIPE} = 'IGNORE';
 
@@ -46,9 +50,7 @@ sub answer {
 
 while (1) {
     $pid ||= open2($from, $to, 'sh', '-c', 'exec "$@" 2>&1', 'sh', @client);
-    # Rewrite a row left by an earlier attempt, because a server can show rows that are not on its disk yet.
-    syswrite $to, "insert into written values ($row, now(6)) on duplicate key update at = now(6);"
-        . " select concat('written by ', \@\@hostname);\n";
+    syswrite $to, "$statement\n" =~ s/ROW/$row/r;
     my ($good, $text) = answer();
     report($good ? 'ok' : 'fail', $text);
     if ($good) { $row++ }

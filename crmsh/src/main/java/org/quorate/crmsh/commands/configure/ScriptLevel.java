@@ -123,10 +123,8 @@ public final class ScriptLevel implements Level {
         var values = values(arguments);
         var dryRun = Objects.requireNonNullElse(values.remove("dry_run"), "no");
         Keywords.check("dry_run", List.of(dryRun), List.of("yes", "no", "true", "false"));
-        if (session.isAtPrompt()) {
-            wizard.missing(values).forEach(input -> values.put(input.name(),
-                    session.screen().ask(input.name() + " (" + input.help() + "): ")
-                            .orElseThrow(() -> Refusal.because("nothing changed")).strip()));
+        if (session.isAtPrompt() || session.screen().traits().hasKeyboard()) {
+            wizard.missing(values).forEach(input -> values.put(input.name(), ask(input)));
         }
         var parsed = filled(wizard, values);
         if (!OptionKind.isTrue(dryRun)) {
@@ -136,6 +134,12 @@ public final class ScriptLevel implements Level {
             afterChange.run();
         }
         print(parsed);
+    }
+
+    private String ask(Wizard.Input input) {
+        var question = input.name() + " (" + input.help() + "): ";
+        return (input.isSecret() ? session.askSecret(question) : session.screen().ask(question))
+                .orElseThrow(() -> Refusal.because("nothing changed")).strip();
     }
 
     private static Parsed filled(Wizard wizard, Map<String, String> values) {

@@ -112,6 +112,7 @@ class ConfigureLevelTest {
             script run virtual-ip id=a ip=10.0.0.1       | 'a' exists already
             script run virtual-ip id=v ip=10.0.0         | not an IP address
             script run nginx id=w                        | ip= is missing
+            script run systemd-web id=w ip=::1 unit=a/b  | not the name of a unit
             template apply                               | crm script run
             """)
     void explainsAnErrorAndChangesNothing(String line, String error) throws IOException {
