@@ -143,7 +143,7 @@ class PackagesTrial {
         typePage("install.md", "Remove");
         assertThat(run("n2", "ls -d /usr/lib/quorate /usr/sbin/crm_mon 2>/dev/null; pgrep "
                 + "java").text()).isBlank();
-        assertThat(type("n1", "quorate cluster wait; quorate resource locate vip; quorate status"))
+        assertThat(type("n1", "quorate cluster wait; quorate resource locate web-ip; quorate status"))
                 .contains("running on: n1", "2 of 3 nodes");
     }
 

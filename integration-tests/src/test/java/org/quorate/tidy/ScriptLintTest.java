@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lints the page's scripts, the Perl and the Python, and checks the page's types. */
+/** Lints the page's scripts, the Perl, the Python and the Ansible, and checks the page's types. */
 class ScriptLintTest {
 
     @ParameterizedTest
@@ -16,6 +16,8 @@ class ScriptLintTest {
             "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
             "perlcritic --quiet crmsh/src/main/resources/org/quorate/crmsh/lab/shared-disk.pl",
+            "perlcritic --quiet integration-tests/src/test/resources/org/quorate/servers/*.pl",
+            "cd packaging/ansible && said=$(ansible-lint --offline roles 2>&1) || echo \"$said\"",
             "flake8 --max-line-length 110 integration-tests/src/test/resources/org/quorate/clouds",
             "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
                     + "\"$0\"/main.js"})

@@ -15,7 +15,9 @@ class ShellcheckTest {
             + "integration-tests/src/test/resources/org/quorate/clients/*.sh"
             + " integration-tests/src/test/resources/org/quorate/cluster/own-folders.sh"
             + " integration-tests/src/test/resources/org/quorate/faults/boot.sh"
-            + " resource-agents/alerts/*";
+            + " integration-tests/src/test/resources/org/quorate/servers/*.sh"
+            + " integration-tests/src/test/resources/org/quorate/machines/sshd.sh"
+            + " resource-agents/ocf/quorate/.replica* resource-agents/alerts/*";
 
     @Test
     void shellcheckFindsNothing() throws IOException, InterruptedException {

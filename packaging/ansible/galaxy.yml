@@ -1,0 +1,11 @@
+---
+namespace: quorate
+name: cluster
+version: 0.2.0
+readme: README.md
+description: Installs, configures and upgrades a Quorate cluster
+authors:
+  - The authors of Quorate
+tags:
+  - infrastructure
+  - linux
