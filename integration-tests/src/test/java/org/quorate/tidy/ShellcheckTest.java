@@ -14,6 +14,7 @@ class ShellcheckTest {
             + "packaging/src/dist/lib/*.sh packaging/src/dist/lib/pcs "
             + "integration-tests/src/test/resources/org/quorate/clients/*.sh"
             + " integration-tests/src/test/resources/org/quorate/cluster/own-folders.sh"
+            + " integration-tests/src/test/resources/org/quorate/cluster/talkative.sh"
             + " integration-tests/src/test/resources/org/quorate/faults/boot.sh"
             + " integration-tests/src/test/resources/org/quorate/servers/*.sh"
             + " integration-tests/src/test/resources/org/quorate/machines/sshd.sh"

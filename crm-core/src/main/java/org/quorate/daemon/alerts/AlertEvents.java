@@ -8,6 +8,7 @@ import org.quorate.history.EntryEvents;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
+import org.quorate.model.Secrets;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
@@ -42,8 +43,8 @@ record AlertEvents(NodeName self, ClusterState before, ClusterState after) {
                 Attributes.newest(set.values()).entrySet()
                         .stream()
                         .map(one -> Map.of("kind", "attribute", "node", self.value(), "attribute_name",
-                                one.getKey(),
-                                "attribute_value", one.getValue()));
+                                one.getKey(), "attribute_value",
+                                Secrets.masked(one.getValue(), Map.of(one.getKey(), one.getValue()))));
             default -> Stream.empty();
         };
     }
