@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabPlan;
-import org.quorate.crmsh.lab.NamespaceLab;
 
 /**
  * {@code ./verify --recipes FOLDER} cuts files out of published articles, and gives each its article's test.
@@ -42,11 +41,13 @@ class ArticlesTrial {
 
     @Test
     void theAzureEndpointFollowsAStopACutAndAPowerOff() throws IOException {
-        start(TwoMachines.NAMESPACES);
+        start(TwoMachines.MACHINES.withSystemd());
         var script = lines("002", 149, 254).replace("/var/log/", "/run/site/");
         for (var node : Map.of("n1", "n2", "n2", "n1").entrySet()) {
             install(node.getKey(), "/etc/init.d/AzureEndpoint", script.replace("VM1", node.getValue()));
             install(node.getKey(), "/usr/local/sbin/azure", BundledScript.of(TwoMachines.class, "azure.sh"));
+            // Systemd makes a unit of the script, which is "active" for ever.
+            site.type(node.getKey(), "/bin/systemctl daemon-reload; /bin/systemctl cat AzureEndpoint");
         }
         site.importHaresources(lines("002", 139, 139).replace("VM1", "n1").strip());
         awaitEndpoint("n1");
@@ -137,9 +138,7 @@ class ArticlesTrial {
     }
 
     private void awaitEndpoint(String node) {
-        var endpoints = site.test.lab().client().seenFromHere(NamespaceLab.SHARED).resolve("endpoints");
-        site.test.await("the endpoint is only on " + node, ClusterUnderTest.START,
-                () -> Files.exists(endpoints)
-                        && Files.readString(endpoints).equals(node + " tcp-3306-3306\n"));
+        site.test.await("the endpoint is only on " + node, ClusterUnderTest.START, () -> site.test.node(node)
+                .exec("cat", "/run/shared/endpoints").text().strip().equals(node + " tcp-3306-3306"));
     }
 }
