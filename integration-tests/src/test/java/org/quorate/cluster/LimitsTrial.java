@@ -114,6 +114,20 @@ class LimitsTrial {
     }
 
     @Test
+    void aLargeClusterIsBackedUp() throws IOException {
+        for (int hundred = 0; hundred < 1000; hundred += 100) {
+            load(lines(hundred, hundred + 100, i -> "primitive p" + i + " ocf:quorate:Dummy"));
+        }
+        test.await("all run", LOAD, () -> test.view().places().size() == 1000 && test.view().isSettled());
+        long begun = System.nanoTime();
+
+        var said = shell("echo a long phrase | crm cluster backup all.backup", LOAD);
+
+        note("backup", begun, "of 1,000 running resources");
+        assertThat(said.text()).contains("resources: 1000").doesNotContain("not in the report");
+    }
+
+    @Test
     void nothingIsWritableByOthersUnderAnOpenUmask() throws IOException {
         test.crm(node, "cluster", "stop");
         sh("rm -r /run/quorate && umask 000 && crm cluster start");
@@ -161,10 +175,14 @@ class LimitsTrial {
     }
 
     private Output shell(String line) throws IOException {
+        return shell(line, QUICK);
+    }
+
+    private Output shell(String line, Duration limit) throws IOException {
         return node.exec(List.of("env", "QUORATE_JAVA_OPTS=-Xmx384m",
                 "QUORATE_SETTINGS=" + test.cluster().folder(node).resolve("quorated.conf"),
                 "PATH=" + ClusterUnderTest.HOME.resolve("bin") + ":/usr/sbin:/usr/bin:/bin", "sh", "-c",
-                "cd " + node.disk() + " && " + line), QUICK);
+                "cd " + node.disk() + " && " + line), limit);
     }
 
     /** Grows the configuration, and times the daily commands. */
