@@ -47,6 +47,9 @@ public final class Haresources {
     /** The score per reachable ping host. It outweighs the stickiness. */
     private static final int PING_POINTS = 10_000;
     private static final String PING_ATTRIBUTE = "pingd";
+    private static final String RUNS_TWICE = "as in Heartbeat without stonith, both nodes run the resources "
+            + "while they cannot reach each other; if one of them writes shared data, take out "
+            + "exclusivity=at-least-one, and add a witness, a fence device or an arbiter";
 
     private final HaCf settings;
     private final Primitives primitives;
@@ -92,10 +95,7 @@ public final class Haresources {
         boolean isShared = mayRunTwice(settings, lines) && !reader.tops.isEmpty();
         if (isShared) {
             reader.tops.forEach(top -> reader.setMeta(top, "exclusivity", "at-least-one"));
-            leftOut.add(lines.getFirst().getFirst()
-                    .problem("as in Heartbeat without stonith, both nodes run the "
-                            + "resources while they cannot reach each other; if one of them writes shared data, take "
-                            + "out exclusivity=at-least-one, and add a witness, a fence device or an arbiter"));
+            leftOut.add(lines.getFirst().getFirst().problem(RUNS_TWICE));
         } else if (!reader.killed.isEmpty()) {
             leftOut.add(reader.killed.getFirst().problem("as in Heartbeat without stonith, "
                     + reader.killed.stream().map(Word::text).distinct().collect(Collectors.joining(", "))
