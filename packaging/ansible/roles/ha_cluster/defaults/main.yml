@@ -20,3 +20,4 @@ quorate_package_file: ""
 quorate_arbiter: false
 quorate_watchdog: ""
 quorate_configuration: ""
+quorate_timeout: 5min

@@ -24,7 +24,7 @@
       no_log: true
 
     - name: Commit it, and wait for the resources
-      ansible.builtin.command: quorate -w configure load update /run/quorate/ansible.crm
+      ansible.builtin.command: quorate -t {{ quorate_timeout }} -w configure load update /run/quorate/ansible.crm
       when: __quorate_difference.stdout is search('^[-+]', multiline=true)
       changed_when: true
   rescue:

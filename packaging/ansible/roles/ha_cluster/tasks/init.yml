@@ -2,7 +2,9 @@
 # Its output has tokens.
 - name: Make a cluster of this machine
   ansible.builtin.shell:
-    cmd: quorate cluster init -y -n {{ ([ha_cluster_cluster_name] + __quorate_options) | map('quote') | join(' ') }} >/dev/null
+    cmd: >-
+      quorate -t {{ quorate_timeout | quote }} cluster init -y
+      -n {{ ([ha_cluster_cluster_name] + __quorate_options) | map('quote') | join(' ') }} >/dev/null
     creates: /etc/quorate/quorated.conf
 
 # Slow machines need it to join.

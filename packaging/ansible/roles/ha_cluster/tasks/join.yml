@@ -11,7 +11,7 @@
 
     - name: Join
       ansible.builtin.command:
-        argv: "{{ ['quorate', 'cluster', 'join', '-y'] + (__quorate_line or '').split() + __quorate_options }}"
+        argv: "{{ ['quorate', '-t', quorate_timeout, 'cluster', 'join', '-y'] + (__quorate_line or '').split() + __quorate_options }}"
         creates: /etc/quorate/quorated.conf
       vars:
         __quorate_line: "{{ __quorate_token.stdout | default('') | regex_search('\\S+ --token \\S+') }}"

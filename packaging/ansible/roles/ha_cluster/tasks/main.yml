@@ -11,7 +11,7 @@
       when: not quorate_arbiter | bool and (ha_cluster_extra_packages + ha_cluster_fence_agent_packages) | length > 0
 
     - name: Start the daemons that are stopped
-      ansible.builtin.command: quorate cluster start
+      ansible.builtin.command: quorate -t {{ quorate_timeout }} cluster start
       when: __quorate_host.is_member and not __quorate_host.is_running
       changed_when: true
 

@@ -6,6 +6,6 @@
       ansible.builtin.import_tasks: install.yml
 
     - name: Wait until the cluster has settled  # noqa: no-handler
-      ansible.builtin.command: quorate cluster wait
+      ansible.builtin.command: quorate -t {{ quorate_timeout }} cluster wait
       when: __quorate_installed is changed
       changed_when: false
