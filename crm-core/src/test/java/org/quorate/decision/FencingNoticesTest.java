@@ -83,6 +83,15 @@ class FencingNoticesTest {
     }
 
     @Test
+    void noInstanceIsANotificationAheadOfAnother() {
+        play(0);
+
+        assertThat(heard.stream().filter(line -> line.startsWith("a ")).map(line -> line.split(" ", -1)[2]))
+                .startsWith("pre-demote", "pre-demote", "post-demote", "post-demote", "pre-stop", "pre-stop",
+                        "post-stop", "post-stop", "pre-promote");
+    }
+
+    @Test
     void nobodyHearsOfAFencingThatHasFailed() {
         play(1);
 

@@ -97,25 +97,32 @@ record FencingNotices(List<Draft> drafts, List<Edge> edges) {
         }
     }
 
+    /** As under Pacemaker, all instances have heard one notification before any hears the next. */
     private void tell(Situation situation, Ended ended, List<Draft> fence, List<Draft> planned) {
         var id = ended.resource().id();
         var why = Reason.of(Reason.Kind.NODE_LOST, "node", ended.node().value(), "resource", id.value());
-        for (var node : listeners(situation, ended)) {
-            var before = fence;
-            for (var told : variables(situation, ended, planned)) {
-                var notice = Draft.fresh(new Run(node.name(), node.incarnation(), id, Task.NOTIFY,
-                        Duration.ZERO, Role.STARTED,
-                        situation.attributes().timeout(ended.resource().primitive(), "notify_0"), told), why);
-                before.forEach(first -> edges.add(new Edge(first, notice, Edge.Strength.SAFETY)));
-                drafts.add(notice);
-                before = List.of(notice);
-            }
-            planned.stream()
-                    .filter(then -> !then.isCarried() && then.work() instanceof Run run
-                            && run.resource().equals(id) && run.node().equals(node.name())
-                            && Announcements.operation(run).equals(Task.PROMOTE.word()))
-                    .forEach(then -> edges.add(new Edge(drafts.getLast(), then, Edge.Strength.CONSTRAINT)));
+        var listeners = listeners(situation, ended);
+        if (listeners.isEmpty()) {
+            return;
         }
+        var timeout = situation.attributes().timeout(ended.resource().primitive(), "notify_0");
+        var before = fence;
+        for (var told : variables(situation, ended, planned)) {
+            var round = listeners.stream()
+                    .map(node -> Draft.fresh(new Run(node.name(), node.incarnation(), id,
+                            Task.NOTIFY, Duration.ZERO, Role.STARTED, timeout, told), why))
+                    .toList();
+            order(before, round, Edge.Strength.SAFETY);
+            drafts.addAll(round);
+            before = round;
+        }
+        order(before, planned.stream().filter(then -> !then.isCarried() && then.work() instanceof Run run
+                && run.resource().equals(id) && Announcements.operation(run).equals(Task.PROMOTE.word()))
+                .toList(), Edge.Strength.CONSTRAINT);
+    }
+
+    private void order(List<Draft> earlier, List<Draft> later, Edge.Strength strength) {
+        earlier.forEach(first -> later.forEach(then -> edges.add(new Edge(first, then, strength))));
     }
 
     /** The log forgets what a lost node ran. It had no instance if the others run all that there may be. */
