@@ -31,6 +31,7 @@ class AnsibleTrial {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final String PLAY = "ansible-playbook -i inventory.yml cluster.yml ";
+    private static final String LOGS = "date; journalctl -n 40; tail -n 30 /var/log/quorate/*";
     private static final String CHANGE = "changed=[1-9]";
 
     private static final String PREPARE = """
@@ -49,7 +50,12 @@ class AnsibleTrial {
     @BeforeEach
     void boot() throws IOException {
         lab = (NamespaceLab) Lab.open(LabPlan.of("n1", "n2", "arb").withMachines("n2").withSystemd());
-        lab.runInHolder("mount -o remount,size=4g /run");
+        lab.runInHolder("mount -o remount,size=6g /run");
+        // Without this image the machine's root is in its memory, which has no room for an upgrade.
+        var machine = lab.node("n2");
+        lab.runInHolder("/sbin/mkfs.ext4 -q /run/lab/n2/root.img 2G");
+        machine.kill9();
+        machine.revive();
         Files.writeString(lab.client().seenFromHere(Path.of("/run/disk/inventory.yml")),
                 BundledScript.of(AnsibleTrial.class, "inventory.yml"));
         must(lab.client(), PREPARE);
@@ -73,7 +79,11 @@ class AnsibleTrial {
     }
 
     private String play(String options) throws IOException {
-        var said = must(lab.client(), PLAY + options);
+        var played = type(lab.client(), PLAY + options);
+        var said = played.text();
+        if (!played.succeeded()) {
+            throw new AssertionError(said + type(lab.node("n2"), LOGS).text());
+        }
         ProgressPrinter.say(options + " " + said.substring(said.indexOf("PLAY RECAP")).strip());
         return said;
     }

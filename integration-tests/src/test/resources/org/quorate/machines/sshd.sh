@@ -7,12 +7,6 @@ if [ ! -d /run/systemd/system ]; then
         mount -t overlay overlay -o lowerdir=/$folder,upperdir=/run/disk/$folder,workdir=/run/disk/$folder.work /$folder
     done
 else
-    # The machine's root is in its memory, which has no room for the packages beside two installations.
-    for folder in /var/cache /root/.ansible; do
-        mkdir -p $folder /run/disk/kept$folder
-        mount --bind /run/disk/kept$folder $folder
-    done
-    mkdir -p /var/cache/apt/archives/partial
     mkdir /etc/systemd/system/quorated.service.d
     printf '[Service]\nEnvironment="QUORATE_JAVA_OPTS=%s"\n' "$2" >/etc/systemd/system/quorated.service.d/lab.conf
 fi
