@@ -258,7 +258,8 @@ class FailoverIT {
                             "crossed-addresses", "haresources", "mysql-azure-endpoint",
                             "mysql-azure-balancer", "alibaba-vpc", "haproxy", "two-routers",
                             "lvs-pair", "mysql-replication", "pair-gateway", "mysql-drbd-pair",
-                            "postgresql-paf", "monitoring", "cloud-fencing", "mysql-drbd-azure");
+                            "postgresql-paf", "monitoring", "cloud-fencing", "mysql-drbd-azure",
+                            "systemd-web", "postgresql", "mariadb", "redis", "galera", "nfs-drbd");
         }
         assertThat(service.configuration()).contains("group service vip web");
     }
