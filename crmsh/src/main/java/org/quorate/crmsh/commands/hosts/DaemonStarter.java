@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -21,8 +22,6 @@ import org.quorate.state.Command;
 /** Starts the local daemon: through systemd if systemd manages it, otherwise in a new process session. */
 public final class DaemonStarter {
 
-    /** A restart has not failed while the cluster still waits for the daemon. */
-    private static final Duration START_LIMIT = Command.NodeRestarting.WINDOW;
     /** The daemon gives its log 30 s to close. */
     private static final Duration END_LIMIT = Duration.ofSeconds(45);
     private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
@@ -35,9 +34,12 @@ public final class DaemonStarter {
     private static final int LAST_LINES = 12;
 
     private final Session session;
+    /** The shell's timeout. But a restart has not failed while the cluster still waits for the daemon. */
+    private final Duration startLimit;
 
     public DaemonStarter(Session session) {
         this.session = session;
+        startLimit = Collections.max(List.of(session.options().limit(), Command.NodeRestarting.WINDOW));
     }
 
     public void start(Optional<Path> settings) {
@@ -75,7 +77,7 @@ public final class DaemonStarter {
 
     /** Refuses if a new daemon could not start with the settings as they are now. */
     public void checkSettings() {
-        var hosts = new Hosts(session, START_LIMIT);
+        var hosts = new Hosts(session, startLimit);
         var checked = hosts.run(hosts.self(), Hosts.program("quorated", "check", "--settings",
                 session.place().settings().toAbsolutePath().toString()));
         if (checked.exit() != 0) {
@@ -92,7 +94,7 @@ public final class DaemonStarter {
 
     /** A daemon answers before it has joined. */
     public void awaitQuorum() {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        long deadline = System.nanoTime() + startLimit.toNanos();
         while (!hasQuorum()) {
             if (Thread.currentThread().isInterrupted() || System.nanoTime() - deadline >= 0) {
                 throw Refusal.because("quorated was restarted, but has no quorum yet; see: crm status");
@@ -114,8 +116,8 @@ public final class DaemonStarter {
      * An interrupted command may have left a daemon that still starts or ends, and a new one would find its
      * folders locked. So this waits for either outcome. True if the daemon answers.
      */
-    private static boolean answersOrEnds(DaemonPlace place) throws InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+    private boolean answersOrEnds(DaemonPlace place) throws InterruptedException {
+        long deadline = System.nanoTime() + startLimit.toNanos();
         while (!answers(place)) {
             if (lockHolder(place.run()).isEmpty() || System.nanoTime() - deadline >= 0) {
                 return false;
@@ -133,7 +135,7 @@ public final class DaemonStarter {
 
     /** systemd ignores a start while the last daemon is still exiting. So it is asked until one answers. */
     private void startThroughSystemd(DaemonPlace place) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        long deadline = System.nanoTime() + startLimit.toNanos();
         do {
             int exit = new ProcessBuilder("systemctl", "start", "quorated").inheritIO().start().waitFor();
             if (exit != 0) {
@@ -152,7 +154,7 @@ public final class DaemonStarter {
             }
         } while (System.nanoTime() - deadline < 0);
         throw Refusal.because("quorated was started but does not answer at " + place.socket() + " after "
-                + START_LIMIT.toSeconds() + " s; its log: " + place.log());
+                + startLimit.toSeconds() + " s; its log: " + place.log());
     }
 
     private void startInBackground(DaemonPlace place) throws IOException, InterruptedException {
@@ -166,13 +168,13 @@ public final class DaemonStarter {
         long before = Files.exists(output) ? Files.size(output) : 0;
         var process = new ProcessBuilder(words).redirectInput(new File("/dev/null")).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile())).start();
-        if (waitFor(Optional.of(process), place, START_LIMIT)) {
+        if (waitFor(Optional.of(process), place, startLimit)) {
             session.say("quorated is running (pid " + process.pid() + ")");
             return;
         }
         if (process.isAlive()) {
             throw Refusal.because("quorated was started (pid " + process.pid() + ") but does not answer at "
-                    + place.socket() + " after " + START_LIMIT.toSeconds() + " s; its log: " + place.log());
+                    + place.socket() + " after " + startLimit.toSeconds() + " s; its log: " + place.log());
         }
         throw Refusal
                 .because("quorated exited immediately (exit " + process.exitValue() + "); its log: "

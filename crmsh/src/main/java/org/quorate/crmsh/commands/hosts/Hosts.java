@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 import org.quorate.crmsh.commands.session.KnownNames;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
+import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.model.Problem;
+import org.quorate.model.text.Durations;
 import org.quorate.model.text.Printable;
 import org.quorate.model.text.ShellWord;
 
@@ -135,9 +137,11 @@ public final class Hosts {
         return "PATH=${QUORATE_BIN:-" + line(home() + "/bin") + "}:$PATH " + line(words);
     }
 
-    /** A command line that runs {@code crm} with the same settings file as this shell. */
+    /** A command line that runs {@code crm} with this shell's settings file, and its longer timeout. */
     public String crm(String... words) {
-        return program("crm", "--settings", session.place().settings().toAbsolutePath().toString()) + " "
+        var timeout = session.options().limit();
+        return program("crm", "--settings", session.place().settings().toAbsolutePath().toString())
+                + (timeout.compareTo(ShellOptions.LIMIT) > 0 ? " -t " + Durations.text(timeout) : "") + " "
                 + line(words);
     }
 

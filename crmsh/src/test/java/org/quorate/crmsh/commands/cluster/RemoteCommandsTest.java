@@ -153,6 +153,15 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void aLongerTimeoutHoldsForTheCommandsOnOtherNodesToo() throws IOException {
+        crm.limit = Duration.ofMinutes(5);
+
+        crm.ok("cluster init -y -n web -N n2");
+
+        assertThat(crm.calls()).contains("n1: crm -t 5min cluster start", "n2: crm -t 5min cluster start");
+    }
+
+    @Test
     void aFailedJoinLeavesNoAwaitedVoter() throws IOException {
         Files.createDirectories(crm.folder.resolve("etc/setup/ca"));
         crm.fake("quorated", "[ $1 != setup ]");

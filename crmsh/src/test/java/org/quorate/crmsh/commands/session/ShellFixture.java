@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -68,6 +69,7 @@ public final class ShellFixture implements AutoCloseable {
     public final Path settings;
     public final Map<String, String> environment = new HashMap<>();
     public final Set<ShellOptions.Flag> flags = EnumSet.noneOf(ShellOptions.Flag.class);
+    public Duration limit = ShellOptions.LIMIT;
     /** Reply bodies by path, which override the default replies. */
     public final Map<String, String> answers = new HashMap<>();
     /** The paths whose calls break without a reply. */
@@ -173,7 +175,7 @@ public final class ShellFixture implements AutoCloseable {
     public ExitStatus run(Function<Shell, ExitStatus> work) {
         screen.out.clear();
         screen.err.clear();
-        var options = new ShellOptions(flags, ShellOptions.LIMIT, "", null, null,
+        var options = new ShellOptions(flags, limit, "", null, null,
                 UserPreferences.in(folder.resolve("crm.conf")));
         var place = new DaemonPlace(settings, daemon.socket(), folder.resolve("log"),
                 Optional.ofNullable(environment.get("CIB_file")).map(Path::of));
