@@ -36,9 +36,13 @@ record UnitNotes(Path run, Path hierarchy) {
         return (slice.equals("-.slice") ? "" : group + "/" + slice) + "/" + unit;
     }
 
+    /** A note that is there already needs no room, so a full run folder fails no healthy service. */
     void noteGroup(String resource, String group) throws IOException {
-        GuardianNotes.write(Files.createDirectories(run.resolve("units")).resolve(resource),
-                List.of(hierarchy + group));
+        var note = Files.createDirectories(run.resolve("units")).resolve(resource);
+        var lines = List.of(hierarchy + group);
+        if (!Files.exists(note) || !Files.readAllLines(note).equals(lines)) {
+            GuardianNotes.write(note, lines);
+        }
     }
 
     /** The file without which systemd starts no process of the unit. */
@@ -68,13 +72,16 @@ record UnitNotes(Path run, Path hierarchy) {
         }
     }
 
-    /** Runs an agent whose service, if it runs, is in that group. A stop needs no note. */
+    /** Runs an agent whose service, if it runs, is in that group. A start needs its note first. */
     AgentOutcome watch(AgentCall call, String group, Supplier<AgentOutcome> agent) {
         try {
-            if (call.action() != AgentAction.STOP) {
+            if (call.action() != AgentAction.STOP && call.action() != AgentAction.MONITOR) {
                 noteGroup(call.resource(), group);
             }
             var outcome = agent.get();
+            if (call.action() == AgentAction.MONITOR && outcome.code() != ExitCode.NOT_RUNNING) {
+                noteGroup(call.resource(), group);
+            }
             forgetIfStopped(call, outcome);
             return outcome;
         } catch (IOException e) {

@@ -105,6 +105,29 @@ class SystemdUnitsTest {
         assertThat(folder.resolve("run/units/web")).hasContent("/groups/system.slice/nginx.service");
     }
 
+    /** A folder in the place of the note's draft fails a write, as a full run folder does. */
+    @Test
+    void aProbeNeedsNoRoomForANoteThatIsThere() throws IOException {
+        run("web", START);
+        Files.createDirectory(folder.resolve("run/units/.web"));
+
+        assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.OK);
+    }
+
+    @Test
+    void aProbeOfAnInitScriptNeedsANoteOnlyIfItsServiceMayRun() throws IOException {
+        Files.createDirectory(folder.resolve("units"));
+        Files.createDirectories(folder.resolve("run/units/.web"));
+        var probe = new AgentCall("web", new AgentName("lsb", "", "nginx"), MONITOR, new TreeMap<>(),
+                new TreeMap<>(), Duration.ofSeconds(20));
+
+        assertThat(
+                units.watchScript(probe, () -> new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "")).code())
+                .isEqualTo(ExitCode.NOT_RUNNING);
+        assertThat(units.watchScript(probe, () -> new AgentOutcome.Exited(ExitCode.OK, "", "")))
+                .isInstanceOf(AgentOutcome.CouldNotRun.class);
+    }
+
     @Test
     void aUnitThatTheGuardianHasClosedIsNotStarted() throws IOException {
         Files.createDirectories(folder.resolve("run/closed/web"));
