@@ -77,6 +77,7 @@ import org.slf4j.LoggerFactory;
 final class Daemon implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
+    private static final String GUARDIAN = "lib/guardian/quorate-guardian";
 
     private final DaemonSettings settings;
     private final VoterAddresses places;
@@ -138,7 +139,8 @@ final class Daemon implements AutoCloseable {
                 settings.security(), detection.atStart());
         var keys = voter.keys(settings.cluster());
         var vault = new ClusterVault(() -> keys.held().sealingSecrets());
-        executor = openExecutor(settings, vault, sink);
+        var executorSettings = ExecutorSetUp.of(settings);
+        executor = openExecutor(settings, executorSettings, vault, sink);
         machine = new MachineChecks(settings);
         var stores = witnessStores(settings, vault);
         inquiries = new InquiryDesk(life, executor.validations(), new WitnessProbes(stores), this::findings,
@@ -150,8 +152,7 @@ final class Daemon implements AutoCloseable {
                 new EntryReaders(life, new Narrator(Instant.now()), inquiries, alerts, drills, history));
         membership = MembershipAssembly.open(voter, keys, replicated, event -> listener().onEvent(event));
         watchdog = GuardedWatchdog.open(settings.folders().run(), settings.machine().watchdog());
-        guardian = guardians.start(ExecutorSetUp.of(settings),
-                settings.folders().program().resolve("lib/guardian/quorate-guardian"));
+        guardian = guardians.start(executorSettings, settings.folders().program().resolve(GUARDIAN));
         watchdog.awaitNotice();
         var self = self();
         witness = witnessKeeper(self, stores);
@@ -187,12 +188,12 @@ final class Daemon implements AutoCloseable {
         ports = openPorts();
     }
 
-    private static LocalExecutor openExecutor(DaemonSettings settings, ClusterVault vault,
-            AtomicReference<Effects> sink) throws IOException {
+    private static LocalExecutor openExecutor(DaemonSettings settings, ExecutorSettings executorSettings,
+            ClusterVault vault, AtomicReference<Effects> sink) throws IOException {
         if (settings.tracking() == ExecutorSettings.Tracking.CGROUPS) {
             CgroupMount.provide(settings.folders().run());
         }
-        return LocalExecutor.open(ExecutorSetUp.of(settings), vault, reportsTo(sink));
+        return LocalExecutor.open(executorSettings, vault, reportsTo(sink));
     }
 
     private static WitnessStores witnessStores(DaemonSettings settings, ClusterVault vault)
