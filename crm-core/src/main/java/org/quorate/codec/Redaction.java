@@ -50,7 +50,12 @@ public final class Redaction {
     }
 
     public String of(String text) {
-        var named = pairs(Secrets.without(text, values), NESTING);
+        var unnamed = Secrets.without(text, values);
+        // Every pattern needs one of these, and a large cluster's report has a million texts without them.
+        if (!unnamed.contains("=") && !unnamed.contains("set") && !unnamed.contains("://")) {
+            return unnamed;
+        }
+        var named = pairs(unnamed, NESTING);
         return LOGIN.matcher(Secrets.inText(named)).replaceAll("$1" + Secrets.MASK + "@");
     }
 
