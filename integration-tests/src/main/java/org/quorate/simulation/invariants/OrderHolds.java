@@ -3,6 +3,7 @@ package org.quorate.simulation.invariants;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.model.Configuration;
@@ -23,12 +24,30 @@ import org.quorate.state.work.ActionId;
  * Mandatory orders hold. The first resource is running or promoted when the second starts, on the same
  * machine if they are colocated. The second stops before the first. A service that crashed is not a
  * violation, nor is an unmanaged one, which counts as running where its probe failed. Nor is the stop that
- * clears a possible owner, where the resource does not run and the log says so.
+ * clears a possible owner, where the resource does not run and the log says so. Nor is a first
+ * resource that was paused after its node had decided the start: a lease can also end during any start.
  */
 public final class OrderHolds implements Invariant {
 
     /** The configuration under which each action was first adopted. A slow node performs it later. */
     private final Map<ActionId, Configuration> adoptedUnder = new HashMap<>();
+    /** What ran on its node when that decided each action, and what of it was promoted. */
+    private final Map<ActionId, Ran> atDecision = new HashMap<>();
+
+    private record Ran(Set<ResourceId> active, Set<ResourceId> promoted) {}
+
+    @Override
+    public void decides(Machine machine, ActionId action) {
+        atDecision.put(action, new Ran(Set.copyOf(machine.services().active().keySet()),
+                Set.copyOf(machine.services().promoted())));
+    }
+
+    private boolean wasPausedSince(Machine machine, ActionId action, ResourceId first,
+            boolean isOfPromotion) {
+        var ran = atDecision.get(action);
+        return ran != null && machine.services().paused().contains(first)
+                && (isOfPromotion ? ran.promoted() : ran.active()).contains(first);
+    }
 
     @Override
     public void agreed(World world, Invariant.Agreed entry) {
@@ -55,6 +74,7 @@ public final class OrderHolds implements Invariant {
                 if (call.action() == AgentAction.START && then.contains(resource)) {
                     first.stream().filter(
                             id -> !Promise.isUnmanaged(adoptedUnder.getOrDefault(action, configuration), id))
+                            .filter(id -> !wasPausedSince(machine, action, id, isOfPromotion))
                             .forEach(id -> requireThere(machine, id, resource,
                                     areTogether(order, configuration), isOfPromotion));
                 } else if (first.contains(resource) && (isOfPromotion

@@ -183,6 +183,9 @@ public final class EventLoops {
         }
         machine.world().stepped(machine, before, step.state());
         for (var effect : step.effects()) {
+            if (effect instanceof NodeEffect.RunAction run) {
+                machine.world().decides(machine, run.action());
+            }
             switch (effect) {
                 case NodeEffect.WakeAt(var when) -> wakeNode(when);
                 case NodeEffect.Say(var line) -> machine.world().trace().add(machine, () -> line);

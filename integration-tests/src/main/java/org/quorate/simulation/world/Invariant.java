@@ -32,6 +32,9 @@ public interface Invariant {
     /** Called when a further machine applies an entry. */
     default void applied(Machine machine, Agreed first, ClusterState after) {}
 
+    /** Called when a daemon decides to run an action. It may stand still before the action begins. */
+    default void decides(Machine machine, ActionId action) {}
+
     /** Called before a daemon runs a probe or an action that may change a resource. */
     default void begins(Machine machine, ActionId action, AgentCall call) {}
 

@@ -292,6 +292,10 @@ public final class World {
         }
     }
 
+    void decides(Machine machine, ActionId action) {
+        invariants.forEach(invariant -> invariant.decides(machine, action));
+    }
+
     void begins(Machine machine, ActionId action, AgentCall call) {
         invariants.forEach(invariant -> invariant.begins(machine, action, call));
         excuses.begins(machine, call);
