@@ -192,7 +192,7 @@ public final class Sentences {
                     + (facts.containsKey("why") ? ": " + of("why") : "");
         }
         return "node " + of("node") + " is lost and may still run it; " + of("why")
-                + ", and nothing on that node is certain to stop it (isolation " + of("isolation") + ")";
+                + ", and nothing on that node is certain to stop it";
     }
 
     private String unmanaged() {

@@ -99,7 +99,7 @@ final class CommandSubmitter {
             case Answer.NotAgreed(var why) -> throw new CallRefusal(Reply.UNAVAILABLE, "",
                     "the cluster did not commit the request, nothing changed: " + cause(why));
             case Answer.Unsure(var why) -> throw new CallRefusal(Reply.UNSURE, "",
-                    "it is unknown whether the cluster committed the request; repeat it with the same key: "
+                    "it is unknown whether the cluster committed the request; check before you repeat it: "
                             + cause(why));
         };
     }

@@ -88,7 +88,8 @@ final class JoinRequests {
         var found = ofArbiter.or(() -> tokens.find(token.digest(Role.ANY), clock.instant()));
         var applicant = Applicant.of(request);
         if (found.isEmpty()) {
-            return refused("this node has not made that token; check it, or make one: crm cluster token");
+            return refused("the node that you have named has not made that token; check it, or type there: "
+                    + "crm cluster token");
         }
         if (ofArbiter.isPresent() && applicant.place().kind() != NodeStatus.Kind.ARBITER) {
             return refused("that token is only for an arbiter; add --arbiter, or make another: crm cluster "
