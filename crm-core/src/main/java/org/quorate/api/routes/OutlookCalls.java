@@ -10,6 +10,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.OutlookJson;
 import org.quorate.decision.rehearsal.Fate;
@@ -56,20 +57,24 @@ final class OutlookCalls {
     }
 
     Reply survive(Call call) throws InterruptedException {
-        call.onlyQuery();
+        call.onlyQuery("losses");
+        var losses = call.query("losses").orElse("2");
+        if (!List.of("1", "2").contains(losses)) {
+            throw new CodecException("should be 1 or 2", "query losses");
+        }
         return turn.answer(call, () -> {
             if (!control.view().quorum().isQuorate()) {
                 throw new CallRefusal(Reply.UNAVAILABLE, "",
                         "this node has no quorum, so there is nothing left to lose; see crm status");
             }
             var survival = survival(control, control.state(), clock.instant());
-            var all = Stream.concat(survival.losses().stream().map(List::of), survival.pairs().stream())
-                    .toList();
+            var all = Stream.concat(survival.losses().stream().map(List::of),
+                    losses.equals("1") ? Stream.empty() : survival.pairs().stream()).toList();
             long deadline = System.nanoTime() + LIMIT.toNanos();
             var cases = all.stream().takeWhile(_ -> System.nanoTime() - deadline < 0)
-                    .<Json>map(losses -> Json.object()
-                            .put("lost", Json.texts(losses.stream().map(Loss::text).toList()))
-                            .put("services", Json.list(survival.after(losses), fate -> json(fate).done()))
+                    .<Json>map(lost -> Json.object()
+                            .put("lost", Json.texts(lost.stream().map(Loss::text).toList()))
+                            .put("services", Json.list(survival.after(lost), fate -> json(fate).done()))
                             .done())
                     .toList();
             return Reply.ok(

@@ -13,16 +13,19 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.rehearsal.Forecast;
+import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
 import org.quorate.model.text.Durations;
+import org.quorate.state.Activity;
+import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.work.Work.Task;
 
 /**
- * Predicts the effect of edits, an undo, a move or a cleanup on the running resources, without changing
- * anything.
+ * Predicts the effect of edits, an undo or a request on the resources, without changing anything.
  */
 record PlanCall(ClusterControl control, InstantSource clock) {
 
@@ -30,11 +33,11 @@ record PlanCall(ClusterControl control, InstantSource clock) {
     private static final int MOST_RESOURCES = 500;
 
     Reply answer(Call call) {
-        var body = call.body("v", "edits", "undo", "move", "to", "cleanup");
+        var body = call.body("v", "edits", "undo", "move", "to", "cleanup", "restart");
         var state = control.state();
         var edits = body.has("undo")
                 ? UndoCall.edits(control, state.cib(), body.amount("undo"))
-                : body.has("move") || body.has("cleanup")
+                : body.has("move") || body.has("cleanup") || body.has("restart")
                         ? List.<ConfigurationEdit>of()
                         : ConfigurationJson.edits(body.field("edits"));
         int after = ConfigurationEdits.apply(state.configuration(),
@@ -50,7 +53,16 @@ record PlanCall(ClusterControl control, InstantSource clock) {
                         new Origin(call.caller().user(), control.view().node().value(), ""), "",
                         state.cib().version(), edits));
         var effects = Forecast.of(control.dated(state), command, control.history()::lastDuration);
-        return Reply.ok(Reply.fields().put("effects", Json.list(effects, PlanCall::json)));
+        var running = effects.stream().filter(effect -> runs(state, effect.resource())).toList();
+        var starting = effects.stream().filter(effect -> !runs(state, effect.resource())
+                && effect.steps().stream().anyMatch(step -> step.task() == Task.START)).toList();
+        return Reply.ok(Reply.fields().put("effects", Json.list(running, PlanCall::json))
+                .putUnlessEmpty("starts", Json.list(starting, PlanCall::json)));
+    }
+
+    private static boolean runs(ClusterState state, ResourceId id) {
+        return state.resource(id).nodes().values().stream()
+                .anyMatch(known -> known.activity() instanceof Activity.Active);
     }
 
     private Optional<Command> request(JsonAt body) {
@@ -63,6 +75,12 @@ record PlanCall(ClusterControl control, InstantSource clock) {
                     clock.instant().plus(Call.LONGEST_WAIT), clock.instant());
             ResourceCalls.refuseObstacles(control, move);
             return Optional.of(move);
+        }
+        if (body.has("restart")) {
+            var snapshot = ClusterSnapshot.of(control);
+            var id = snapshot.known(body.text("restart"));
+            RequestPreconditions.toRestart(snapshot, id);
+            return Optional.of(new Command.RestartResource(key, id, clock.instant()));
         }
         return body.maybe("cleanup").map(name -> new Command.Forget(key, Command.What.CLEANUP,
                 List.of(ClusterSnapshot.of(control).known(name.text())), List.of(), clock.instant()));

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.api.callers.Call;
+import org.quorate.api.callers.Masking;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.Condition;
@@ -69,11 +70,12 @@ final class QueryCalls {
     }
 
     Reply cib(Call call) {
-        call.onlyQuery();
+        call.onlyQuery("masked");
         var cib = control.state().cib();
-        return Reply.ok(Reply.fields().put("version", cib.version())
+        var reply = Reply.ok(Reply.fields().put("version", cib.version())
                 .putAll(ConfigurationJson.reply(cib.current()))
                 .put("history", list(cib.history().reversed(), QueryCalls::change)));
+        return call.query("masked").isPresent() ? Masking.of(reply) : reply;
     }
 
     private static Json change(ConfigurationChange change) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.quorate.model.ResourceId;
-import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
@@ -15,7 +14,7 @@ import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
-/** Predicts what a command would do to running resources, and how long their service would be interrupted. */
+/** Predicts what a command would do to resources, and how long their service would be interrupted. */
 public final class Forecast {
 
     /**
@@ -54,10 +53,7 @@ public final class Forecast {
                         .add(new Played(run, timed.begins(), timed.ends()));
             }
         }
-        return played.entrySet().stream()
-                .filter(one -> state.resource(one.getKey()).nodes().values().stream()
-                        .anyMatch(known -> known.activity() instanceof Activity.Active))
-                .map(one -> effect(one.getKey(), one.getValue())).toList();
+        return played.entrySet().stream().map(one -> effect(one.getKey(), one.getValue())).toList();
     }
 
     /** The stop after a live migration does not interrupt the service. */
