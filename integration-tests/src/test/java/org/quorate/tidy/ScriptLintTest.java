@@ -13,6 +13,8 @@ class ScriptLintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
+            "eslint -f unix --no-eslintrc -c config/eslint.json "
+                    + "integration-tests/src/test/resources/*/*/*/*.mjs",
             "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
             "perlcritic --quiet crmsh/src/main/resources/org/quorate/crmsh/lab/shared-disk.pl",

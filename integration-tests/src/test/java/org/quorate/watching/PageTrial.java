@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cluster.ClusterUnderTest;
+import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Relay;
@@ -24,6 +26,8 @@ import org.quorate.crmsh.lab.Relay;
 class PageTrial {
 
     private static final String MARKUP = "<img/src=x/onerror=document.title='owned'>";
+
+    private static final String SERVICE = "[data-service=service]";
 
     private WatchedCluster cluster;
     private ClusterUnderTest test;
@@ -52,7 +56,7 @@ class PageTrial {
     @BeforeEach
     void mend() throws IOException {
         test.mend();
-        browser.look(1200, 640, "light");
+        browser.look(1200, 720, "light");
     }
 
     @AfterEach
@@ -80,32 +84,57 @@ class PageTrial {
         browser.photograph(name);
     }
 
-    private static String card(LabNode node) {
-        return "[data-node=" + node.name() + "]";
+    private void awaitPlace(LabNode node) {
+        await(SERVICE + " > :nth-child(2)", node.name());
+    }
+
+    /** Opens the dialog of the example's group, and returns the plan of one of its buttons. */
+    private String plan(String action) throws IOException {
+        browser.press("service service");
+        await("#dialog", "Clean up");
+        browser.photograph("service");
+        browser.press(action);
+        await("#dialog", "Do it");
+        return browser.text("#dialog");
+    }
+
+    private void confirm() throws IOException {
+        browser.press("confirm");
+        test.await("the dialog closes", ClusterUnderTest.RECOVERY,
+                () -> browser.evaluate("document.getElementById('dialog').open").equals("false"));
+    }
+
+    private void assertFitsAPhone(String name, String text) throws IOException {
+        browser.look(390, 1000, "dark");
+        view(name, text);
+        browser.photograph("phone-" + name);
+        assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth")).isEqualTo("true");
     }
 
     @Test
     void showsAFailoverAndItsIncident() throws IOException {
         var victim = test.active("web");
         try (var _ = logIn(test.another(victim), token)) {
-            await(card(victim), "web");
+            await(SERVICE, "If " + victim.name() + " dies\n\nIt serves on");
+            await(SERVICE, "on record");
             await("#verdict", "survive");
+            assertThat(browser.text(SERVICE)).contains("10.77.0.100").containsPattern("since .* UTC");
             browser.photograph("healthy");
             victim.kill9();
             await("#verdict", "Last failover");
             await("#verdict", "Degraded");
 
             assertThat(browser.text("#verdict")).contains("Degraded", victim.name() + " is offline");
-            await(card(test.active("web")), "web");
-            await("#verdict", "would stop");
+            awaitPlace(test.active("web"));
+            await(SERVICE, "It stays down: no quorum");
             browser.photograph("failover");
             view("incidents", victim.name());
             view("constraints", "disks");
             view("survive", "no quorum");
-            browser.look(390, 800, "dark");
-            view("overview", "Links");
-            assertThat(browser.evaluate("document.documentElement.scrollWidth <= innerWidth"))
-                    .isEqualTo("true");
+            view("nodes", "Lost since");
+            assertFitsAPhone("services", "on record");
+            assertFitsAPhone("nodes", "The lease of");
+            assertFitsAPhone("configuration", "Changed by");
         }
     }
 
@@ -113,18 +142,66 @@ class PageTrial {
     void movesAfterShowingThePlan() throws IOException {
         var target = test.another(test.active("web"));
         try (var _ = logIn(target, token)) {
-            await(card(test.active("web")), "web");
-            browser.press("resource web");
-            await("#dialog", "Move to");
-            browser.photograph("why");
-            browser.press("move " + target.name());
-            await("#dialog", "Do it");
+            awaitPlace(test.active("web"));
 
-            assertThat(browser.text("#dialog")).contains("start on " + target.name(), "About ");
+            assertThat(plan("move " + target.name())).contains("start on " + target.name(), "About ");
             assertThat(test.active("web")).isNotEqualTo(target);
             browser.photograph("plan");
+            confirm();
+            awaitPlace(target);
+        }
+    }
+
+    @Test
+    void restartsStopsAndStartsAfterShowingThePlan() throws IOException {
+        var node = test.active("web");
+        var server = WebVip.serverPid(node);
+        try (var _ = logIn(node, token)) {
+            awaitPlace(node);
+            assertThat(plan("restart")).contains("web: stop on " + node.name() + ", start on");
+            confirm();
+            cluster.crm("cluster wait");
+            assertThat(WebVip.serverPid(node)).isNotEqualTo(server);
+
+            assertThat(plan("stop")).contains("will stay down");
+            confirm();
+            await(SERVICE, "no node");
+            assertThat(plan("start")).contains("web: start on");
+            confirm();
+            await(SERVICE, "running");
+        }
+    }
+
+    @Test
+    void findsOneOfAThousandResourcesAndWhoChangedIt() throws IOException {
+        var loaded = test.node("n1").exec(List.of("sh", "-c", "seq -f 'primitive r%g ocf:quorate:Dummy meta "
+                + "target-role=Stopped' 1000 >/run/disk/many.crm"), ClusterUnderTest.RECOVERY);
+        assertThat(loaded.succeeded()).isTrue();
+        test.crm(test.node("n1"), "configure", "load", "update", "/run/disk/many.crm");
+        long version = test.status().whole("configurationVersion");
+        try (var _ = logIn(test.node("n1"), token)) {
+            await("#view", "These are 50 of 1003");
+            browser.evaluate("document.getElementById('search').focus()");
+            browser.enter("r777");
+            await("#view", "r777");
+            assertThat(browser.evaluate("document.querySelectorAll('[data-service]').length")).isEqualTo("1");
+            view("configuration", "Changed by root on n1");
+        } finally {
+            cluster.crm("changes undo " + version);
+        }
+    }
+
+    @Test
+    void plotsADrillBesideItsForecast() throws IOException {
+        try (var _ = logIn(test.another(test.active("web")), cluster.grant("bob", "admin"))) {
+            view("survive", "Drill");
+            browser.press("drill " + test.active("web").name());
+            await("#dialog", "service is away for");
             browser.press("confirm");
-            await(card(target), "web");
+            await("#dialog", "recorded");
+
+            assertThat(browser.text("#dialog")).contains("forecast for service");
+            browser.photograph("drill");
         }
     }
 
@@ -133,7 +210,7 @@ class PageTrial {
         cluster.crm("-m " + MARKUP + " node standby n3");
         long version = test.status().whole("configurationVersion");
         try (var _ = logIn(test.node("n1"), token)) {
-            await("[data-node=n3]", "End standby");
+            view("nodes", "End standby");
             view("changes", MARKUP);
             browser.press("change " + version);
             await("#dialog", "standby=on");
@@ -151,7 +228,7 @@ class PageTrial {
     void saysWhenItHasNoQuorumAndWhenItIsStale() throws IOException {
         var node = test.node("n1");
         try (var _ = logIn(node, token)) {
-            await("#view", "Links");
+            view("nodes", "Links");
             test.node("n2").kill9();
             test.node("n3").kill9();
             await("#verdict", "No quorum");
@@ -159,6 +236,9 @@ class PageTrial {
             node.kill9();
             await("#stale", "Not live");
             browser.photograph("stale");
+
+            assertThat(browser.evaluate("[...document.querySelectorAll('#stale a')].map(a => a.hostname)"))
+                    .isEqualTo("10.77.0.2,10.77.0.3");
         }
     }
 
@@ -168,7 +248,7 @@ class PageTrial {
             await("#refused", "wrong");
         }
         try (var own = logIn(test.node("n1"), token)) {
-            await("#view", "Links");
+            view("nodes", "Links");
             long version = test.status().whole("configurationVersion");
             browser.open("about:blank");
             browser.evaluate("fetch('https://" + own.address() + "/v1/undo', {method: 'POST', mode: "
@@ -183,7 +263,7 @@ class PageTrial {
     void timesHowSoonAChangeIsShown() throws IOException {
         var delays = new ArrayList<Long>();
         try (var _ = logIn(test.node("n1"), token)) {
-            await("#view", "Links");
+            view("nodes", "Links");
             for (int i = 0; i < 20; i++) {
                 var wanted = i % 2 == 0;
                 browser.evaluate("void (window.shown = new Promise(done => new MutationObserver(() => "

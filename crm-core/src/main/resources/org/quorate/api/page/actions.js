@@ -1,43 +1,20 @@
 // Everything that changes the cluster. Each first shows its plan, and makes the calls that the shell makes.
-import { call, trouble } from './api.js';
-import { button, byId, html, millis, seconds } from './dom.js';
+import { call } from './api.js';
+import { close, confirmation, open, refused } from './dialog.js';
+import { html, millis, seconds } from './dom.js';
 
 /** @typedef {import('./types').Plan} Plan */
 /** @typedef {import('./types').Member} Member */
-/** @typedef {import('./types').Child} Child */
-
-/**
- * Opens the dialog, or replaces its content.
- * @param {string} title
- * @param {...Child} content
- */
-export function open(title, ...content) {
-  const dialog = /** @type {HTMLDialogElement} */ (byId('dialog'));
-  const heading = html('h2', title);
-  heading.id = 'question';
-  dialog.replaceChildren(html('div', heading, ...content));
-  if (!dialog.open) {
-    dialog.showModal();
-  }
-  const first = dialog.querySelector('button');
-  if (first) {
-    first.focus();
-  }
-}
-
-export function closing(label = 'Close') {
-  return button('button', 'close', () => /** @type {HTMLDialogElement} */ (byId('dialog')).close(), label);
-}
 
 /** @param {Plan} plan */
 function told(plan) {
-  const effects = plan.effects || [];
+  const effects = [...plan.effects || [], ...plan.starts || []];
   const longest = Math.max(0, ...effects.map(effect => millis(effect.interruption || '0ms')));
   const down = effects.filter(effect => effect.noticed && !effect.interruption).map(effect => effect.resource);
   return [html('h3', 'Plan'),
     html('ul', ...effects.map(effect => html('li', html('b', effect.resource), ': ',
       effect.steps.map(step => `${step.does} on ${step.node}`).join(', ')))),
-    effects.length === 0 && html('p', plan.unforeseen ? `None can be made: ${plan.unforeseen}.` : 'Nothing that runs is touched.'),
+    effects.length === 0 && html('p', plan.unforeseen ? `None can be made: ${plan.unforeseen}.` : 'Nothing is started or stopped.'),
     html('h3', 'Expected outage'),
     down.length > 0 ? html('p.bad', `${down.join(', ')} will stay down.`)
       : html('p', plan.unforeseen ? 'Not known.' : effects.some(effect => effect.noticed) ? `About ${seconds(longest)}.` : 'None.')];
@@ -49,24 +26,21 @@ function told(plan) {
  * @param {[string, object][]} calls
  */
 async function propose(title, question, calls) {
-  /** @param {unknown} error */
-  const refused = error => open(title, html('p.bad', trouble(error)), html('div.buttons', closing()));
   const perform = async () => {
     open(title, html('p.quiet', 'Working…'));
     try {
       for (const [path, body] of calls) {
         await call(path, { ...body, client: 'page' });
       }
-      /** @type {HTMLDialogElement} */ (byId('dialog')).close();
+      close();
     } catch (error) {
-      refused(error);
+      refused(title, error);
     }
   };
   try {
-    open(title, ...told(await call('plan', question)),
-      html('div.buttons', closing('Cancel'), button('button.primary', 'confirm', perform, 'Do it')));
+    open(title, ...told(await call('plan', question)), confirmation('Do it', perform));
   } catch (error) {
-    refused(error);
+    refused(title, error);
   }
 }
 
@@ -114,6 +88,26 @@ export function maintain(resource, isOn) {
  */
 export function move(resource, to) {
   propose(`Move ${resource} to ${to}`, { move: resource, to }, [['resource/move', { resource, to }]]);
+}
+
+/**
+ * @param {string} resource
+ * @param {string[]} members those with a target role of their own, which would keep them stopped
+ */
+export function start(resource, members) {
+  const edits = [{ edit: 'set-meta', resource, name: 'target-role', value: 'Started' },
+    ...members.map(member => ({ edit: 'unset-meta', resource: member, name: 'target-role' }))];
+  propose(`Start ${resource}`, { edits }, [['edit', { edits, message: `Start ${resource}` }]]);
+}
+
+/** @param {string} resource */
+export function stop(resource) {
+  proposeEdit(`Stop ${resource}`, { edit: 'set-meta', resource, name: 'target-role', value: 'Stopped' });
+}
+
+/** @param {string} resource */
+export function restart(resource) {
+  propose(`Restart ${resource}`, { restart: resource }, [['resource/restart', { resource }]]);
 }
 
 /** @param {string} resource */

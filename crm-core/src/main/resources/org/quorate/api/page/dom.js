@@ -44,6 +44,14 @@ export function button(kind, key, action, ...children) {
   return made;
 }
 
+/**
+ * @param {string} target
+ * @param {string} text
+ */
+export function link(target, text) {
+  return filled(document.createElement('a'), { href: target }, [text]);
+}
+
 /** @param {string} id */
 export function byId(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id));
@@ -77,5 +85,26 @@ export function seconds(ms) {
 
 /** @param {string} time */
 export function when(time) {
-  return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
+  return new Date(time).toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'long' });
+}
+
+/** @param {number} time in ms */
+export function clock(time) {
+  return new Date(time).toLocaleTimeString(undefined, { timeStyle: 'long' });
+}
+
+/** @param {number} ms up to many days */
+export function span(ms) {
+  /** @type {[number, string][]} */
+  const units = [[86400000, 'days'], [3600000, 'hours'], [60000, 'minutes']];
+  const unit = units.find(([length]) => ms >= 2 * length);
+  return unit ? `${Math.floor(ms / unit[0])} ${unit[1]}` : seconds(ms);
+}
+
+/**
+ * Ends a clause of the daemon with a full stop. It may begin with a name, which must keep its case.
+ * @param {string} clause
+ */
+export function sentence(clause) {
+  return clause.replace(/^(it|its|the|this|a|an|no|node|link|lost|left|fenced)\b/, word => word[0].toUpperCase() + word.slice(1)).replace(/([^.])$/, '$1.');
 }

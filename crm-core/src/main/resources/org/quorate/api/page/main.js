@@ -1,9 +1,16 @@
 // Logs in, follows the status, and says when what is shown is no longer live.
 import { call, keepToken, Refusal, token, trouble } from './api.js';
-import { byId, html, millis, seconds, show, when } from './dom.js';
+import { news } from './asked.js';
+import { configuration } from './configuration.js';
+import { close } from './dialog.js';
+import { byId, html, millis, seconds, sentence, show, when } from './dom.js';
+import { elsewhere } from './elsewhere.js';
 import { constraints } from './graph.js';
-import { overview } from './overview.js';
+import { sample } from './lease.js';
+import { nodes } from './nodes.js';
 import { changes, incidents } from './past.js';
+import { keep } from './scene.js';
+import { services } from './services.js';
 import { survive } from './survive.js';
 
 /** @typedef {import('./types').Status} Status */
@@ -17,8 +24,8 @@ const RETRY_MS = 1000;
 /** A busy cluster changes hundreds of times a second. */
 const REST_MS = 50;
 
-/** @type {Record<string, (scene: Scene) => Promise<Element>>} */
-const VIEWS = { overview, constraints, incidents, changes, survive };
+/** @type {Record<string, (scene: Scene) => Element>} */
+const VIEWS = { services, nodes, configuration, constraints, incidents, changes, survive };
 
 /** @type {Status | undefined} */
 let status;
@@ -26,8 +33,6 @@ let status;
 let outlook;
 /** Counts the logins. A loop of an earlier one ends. */
 let login = 0;
-let isDrawing = false;
-let isDrawnLate = false;
 
 function verdict() {
   if (!status) {
@@ -36,37 +41,30 @@ function verdict() {
   const level = !status.quorum.quorate ? 'critical' : outlook ? outlook.level : 'unknown';
   const title = !status.quorum.quorate ? 'No quorum' : { ok: 'Healthy', degraded: 'Degraded', unknown: 'No verdict yet' }[level] || 'Critical';
   const last = outlook && outlook.lastFailover;
+  const repeated = (outlook && (outlook.oneMoreLoss || '').startsWith('The loss') && outlook.exposed) || [];
   document.title = `${title} · ${status.cluster}`;
   byId('verdict').className = { ok: 'good', degraded: 'warn', unknown: 'warn' }[level] || 'bad';
   show(byId('verdict'), html('div', html('h2', title),
-    !status.quorum.quorate && html('p', `${status.node} reaches no majority. Nothing can be decided or changed, and other nodes are shown as last known.`),
-    outlook && status.quorum.quorate && html('p', outlook.problems.slice(0, 5).join(' · ')),
+    !status.quorum.quorate && html('p', `${status.node} reaches no majority. Nothing can be decided or changed, and other nodes are shown as last known. `, ...elsewhere(status)),
+    outlook && status.quorum.quorate && html('p', outlook.problems.filter(text => !repeated.includes(text)).slice(0, 5).map(sentence).join(' ')),
     outlook && html('p', (outlook.oneMoreLoss || '').replace(/[;,] see: .*/, '.').replace(/^For what.*/, '')),
     ...(status.unsafe || []).map(text => html('p.bad', `Unsafe: ${text}`)),
     last && html('p.quiet', `Last failover ${when(last.at)}: ${last.cause}; ${seconds(millis(last.outage))} without service.`)));
 }
 
-/** Views that ask the daemon take a while. One is drawn at a time, and then the newest state. */
-async function draw() {
-  if (isDrawing || !status) {
-    isDrawnLate = true;
+function draw() {
+  if (!status || !outlook) {
     return;
   }
-  isDrawing = true;
-  isDrawnLate = false;
-  const name = Object.keys(VIEWS).find(each => `#${each}` === location.hash) || 'overview';
+  const name = Object.keys(VIEWS).find(each => `#${each}` === location.hash) || 'services';
+  const tab = name === 'constraints' ? '#configuration' : `#${name}`;
   document.querySelectorAll('nav a').forEach(link =>
-    link.getAttribute('href') === `#${name}` ? link.setAttribute('aria-current', 'page') : link.removeAttribute('aria-current'));
-  const mayOperate = outlook !== undefined && outlook.right !== 'read' && status.quorum.quorate;
-  show(byId('view'), await VIEWS[name]({ status, mayOperate }).catch(error => html('p.card.bad', trouble(error))));
-  endDrawing();
-}
-
-function endDrawing() {
-  isDrawing = false;
-  if (isDrawnLate) {
-    draw();
-  }
+    link.getAttribute('href') === tab ? link.setAttribute('aria-current', 'page') : link.removeAttribute('aria-current'));
+  byId('search').hidden = !['services', 'configuration'].includes(name);
+  const { quorate } = status.quorum;
+  const scene = { status, mayOperate: quorate && outlook.right !== 'read', mayDrill: quorate && outlook.right === 'admin' };
+  keep(scene);
+  show(byId('view'), VIEWS[name](scene));
 }
 
 /** @param {Status} next */
@@ -75,9 +73,7 @@ async function take(next) {
   status = next;
   byId('stale').hidden = true;
   byId('name').textContent = next.cluster;
-  if (outlook) {
-    draw();
-  }
+  draw();
   if (isNew || !outlook) {
     takeOutlook(await call('outlook', undefined, SILENCE_MS));
   }
@@ -85,15 +81,12 @@ async function take(next) {
 
 /** @param {Outlook} next */
 function takeOutlook(next) {
-  const isFirst = !outlook;
   outlook = next;
   byId('who').textContent = `${next.user.replace('token:', '')} (${next.right}) on ${status && status.node}`;
   byId('login').hidden = true;
   byId('cluster').hidden = false;
   verdict();
-  if (isFirst) {
-    draw();
-  }
+  draw();
 }
 
 /** @param {string} why */
@@ -101,7 +94,8 @@ function logOut(why) {
   login++;
   keepToken('');
   status = outlook = undefined;
-  /** @type {HTMLDialogElement} */ (byId('dialog')).close();
+  news.dispatchEvent(new Event('logout'));
+  close();
   byId('view').replaceChildren();
   byId('cluster').hidden = true;
   byId('login').hidden = false;
@@ -119,6 +113,7 @@ async function follow() {
       /** @type {Status} */
       const next = await call(status && isLive ? `status?since=${status.revision}&limit=2s` : 'status', undefined, SILENCE_MS);
       if (mine === login) {
+        sample();
         await take(next);
         heard = new Date().toISOString();
       }
@@ -126,7 +121,7 @@ async function follow() {
       if (mine === login && (!outlook || (error instanceof Refusal && error.status === UNAUTHORIZED))) {
         logOut(trouble(error));
       }
-      byId('stale').textContent = `Not live. ${trouble(error)} This is how it was at ${when(heard)}; try another node.`;
+      show(byId('stale'), html('p', `Not live. ${trouble(error)} This is how it was at ${when(heard)}. `, ...(status ? elsewhere(status) : [])));
       byId('stale').hidden = false;
       rest = RETRY_MS;
     }
@@ -154,6 +149,8 @@ byId('login').addEventListener('submit', event => {
   follow();
 });
 byId('logout').addEventListener('click', () => logOut(''));
+byId('search').addEventListener('input', draw);
+news.addEventListener('change', draw);
 addEventListener('hashchange', takeAddress);
 takeAddress();
 if (!token()) {

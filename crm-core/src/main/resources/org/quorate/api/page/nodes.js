@@ -1,13 +1,17 @@
-// The nodes, their links, and the resources on each.
-import { cleanUp, closing, maintain, maintainCluster, move, open, switchNode } from './actions.js';
-import { call, trouble } from './api.js';
-import { button, html, svg } from './dom.js';
+// The nodes, their links, the witness, and this node's lease.
+import { maintainCluster, switchNode } from './actions.js';
+import { witnessed } from './asked.js';
+import { button, html, millis, seconds, sentence, svg, when } from './dom.js';
+import { lease } from './lease.js';
+import { servicesOf } from './standing.js';
 
 /** @typedef {import('./types').Scene} Scene */
 /** @typedef {import('./types').Status} Status */
 /** @typedef {import('./types').Member} Member */
-/** @typedef {import('./types').Resource} Resource */
-/** @typedef {import('./types').Place} Place */
+
+const MOST_SERVICES = 8;
+/** @type {Record<string, string[]>} */
+const PASSAGES = { passes: ['good', 'up'], fails: ['bad', 'down'], unknown: ['idle', 'not known'] };
 
 /** @param {Member} member */
 function isUp(member) {
@@ -15,7 +19,7 @@ function isUp(member) {
 }
 
 /** @param {Member} member */
-function condition(member) {
+export function condition(member) {
   if (!isUp(member)) {
     return { word: member.silent ? 'not heard' : member.presence, tone: ['left', 'restarting'].includes(member.presence) ? 'warn' : 'bad' };
   }
@@ -24,28 +28,6 @@ function condition(member) {
   }
   const word = member.standby ? 'standby' : member.maintenance ? 'maintenance' : member.presence === 'member' ? 'online' : member.presence;
   return { word, tone: word === 'online' ? 'good' : 'warn' };
-}
-
-/**
- * @param {Resource} resource
- * @param {Place} [place]
- */
-export function toneOf(resource, place) {
-  if (!place) {
-    return resource.pending ? 'warn' : (resource.targetRole || '').toLowerCase() === 'stopped' ? 'idle' : 'bad';
-  }
-  return place.failing ? 'bad' : place.lastKnown ? 'idle' : resource.maintenance || resource.managed === false ? 'warn' : 'good';
-}
-
-/**
- * The outermost group or clone, which moves as a whole.
- * @param {Status} status
- * @param {Resource} resource
- * @returns {string}
- */
-function top(status, resource) {
-  const outer = (status.resources || []).find(each => resource.in && (each.group || each.clone) === resource.in);
-  return outer ? top(status, outer) : resource.primitive || resource.group || resource.clone || '';
 }
 
 /**
@@ -82,46 +64,29 @@ function links(status) {
       svg('text', { x: places[at][0], y: places[at][1] + 4 }, member.node.length > 6 ? `…${member.node.slice(-5)}` : member.node))));
 }
 
-/**
- * Says why the resource is where it is, and offers what can be done to it.
- * @param {Scene} scene
- * @param {Resource} resource
- */
-async function explain({ status, mayOperate }, resource) {
-  const id = resource.primitive || '';
-  const whole = top(status, resource);
-  const here = (resource.running || []).filter(place => place.role !== 'Unpromoted').map(place => place.node);
-  const others = (status.nodes || []).filter(each => condition(each).word === 'online' && each.kind === 'node' && !here.includes(each.node));
-  /** @type {{ says: string[] }} */
-  const why = await call(`why?resource=${encodeURIComponent(id)}`).catch(error => ({ says: [trouble(error)] }));
-  open(id, html('p.quiet', resource.agent), html('h3', 'Why'), html('ul', ...why.says.map(line => html('li', line))),
-    resource.failed && html('h3', 'Failures'),
-    html('ul', ...(resource.failed || []).map(failure =>
-      html('li.bad', `${failure.operation.replace(/_\d+$/, '')} on ${failure.node}, ${failure.count} times. ${failure.why || ''}`))),
-    html('div.buttons', closing(), ...(!mayOperate ? [] : [
-      ...others.map(member => button('button', `move ${member.node}`, () => move(whole, member.node), `Move to ${member.node}`)),
-      button('button', 'cleanup', () => cleanUp(id), 'Clean up'),
-      button('button', 'maintain', () => maintain(whole, !resource.maintenance), resource.maintenance ? 'End maintenance' : 'Maintenance')])));
+/** @param {Status} status */
+function ownLinks(status) {
+  /** @type {(node: string, passage: string) => Element} */
+  const state = (node, passage) => {
+    // A link is called failed only after some seconds, and never for a node that is away.
+    const isHeard = (status.nodes || []).some(member => member.node === node && isUp(member) && !member.lastKnown);
+    const [tone, word] = PASSAGES[passage === 'passes' && !isHeard ? 'unknown' : passage];
+    return html('td', html(`span.pill.${tone}`, word));
+  };
+  return status.links && html('table', html('tr.quiet', html('th', `From ${status.node} to`), html('th', 'Heartbeats'), html('th', 'Log')),
+    ...status.links.map(({ node, to, heartbeats, log }) =>
+      html('tr', html('th', node, html('span.quiet', ` ${to.replace(/:\d+$/, '')}`)), state(node, heartbeats), state(node, log))));
 }
 
-/**
- * The buttons of a view that is not drawn again act on the newest status.
- * @type {Scene}
- */
-let newest;
-
-/**
- * @param {Resource} resource
- * @param {Place} [place]
- */
-function line(resource, place) {
-  const word = !place ? 'stopped' : place.failing ? 'failed' : place.lastKnown ? 'last known' : resource.maintenance ? 'maintenance'
-    : resource.managed === false ? 'unmanaged' : place.role.toLowerCase();
-  const detail = resource.pending || (resource.blocked || [])[0] || (resource.in ? `in ${resource.in}` : (resource.agent || '').replace(/.*:/, ''));
-  const current = () => (newest.status.resources || []).find(each => each.primitive === resource.primitive) || resource;
-  return html('li', button(`button.resource.${toneOf(resource, place)}`, `resource ${resource.primitive}`, () => explain(newest, current()),
-    html('span.dot'), html('div', html('b', resource.primitive), html('span.quiet', detail)),
-    resource.failed && html('span.pill.warn', 'has failed'), html('span.pill', word)));
+/** @param {Status} status */
+function witness(status) {
+  const { reply, isFresh } = witnessed(status.revision);
+  const isKnown = isFresh && status.quorum.quorate;
+  return reply && reply.nodes && html('section.card', html('h2', 'Witness'), html('p.quiet', `The nodes fence each other through ${reply.place}.`),
+    html('table', ...reply.nodes.map(({ node, online, submitted, trouble, fencedAfter }) => html('tr', html('th', node),
+      html('td', html(`span.pill.${!isKnown ? 'idle' : submitted && online && !trouble ? 'good' : 'warn'}`,
+        !isKnown ? 'not known' : !online ? 'offline' : !submitted ? 'not guarded' : trouble ? 'degraded' : 'guarded')),
+      html('td', trouble ? sentence(trouble) : fencedAfter && `It is fenced after ${seconds(millis(fencedAfter))} of silence.`)))));
 }
 
 /**
@@ -130,32 +95,32 @@ function line(resource, place) {
  */
 function card({ status, mayOperate }, member) {
   const { word, tone } = condition(member);
-  const lines = (status.resources || []).flatMap(resource =>
-    (resource.running || []).filter(place => place.node === member.node).map(place => line(resource, place)));
+  const here = servicesOf(status).filter(({ members }) => members.some(({ running = [] }) => running.some(place => place.node === member.node))).map(({ id }) => id);
+  const others = here.length > MOST_SERVICES ? ` and ${here.length - MOST_SERVICES} more` : '';
   /** @param {'standby' | 'maintenance'} name @param {string} label */
   const offer = (name, label) => button('button', `${name} ${member.node}`, () => switchNode(member, name), member[name] ? `End ${name}` : label);
   const made = html('section.card.node',
-    html('div.row', html('h2', member.node), status.dc === member.node && status.quorum.quorate && html('span.quiet', 'decides'), html(`span.pill.end.${tone}`, word)),
-    html('ul', ...lines, lines.length === 0 && html('li.quiet', member.kind === 'arbiter' ? 'An arbiter: it only votes.' : 'Runs nothing.')),
+    html('div.row', html('h2', member.node), html(`span.pill.end.${tone}`, word)),
+    html('div', html('p.quiet', member.since && !member.silent && `${isUp(member) ? 'A member' : sentence(member.presence).slice(0, -1)} since ${when(member.since)}`),
+      html('p.quiet', member.version && `Version ${member.version}`),
+      status.dc === member.node && status.quorum.quorate && html('p', 'It is the DC, which decides where services run.'),
+      member.kind === 'arbiter' ? html('p', 'It is an arbiter, which only votes.')
+        : here.length > 0 ? html('p', member.lastKnown || !isUp(member) ? 'It last ran ' : 'It runs ', html('b', here.slice(0, MOST_SERVICES).join(', ')), `${others}.`)
+          : isUp(member) && html('p', 'It runs no service.')),
     mayOperate && member.kind === 'node' && html('div.buttons', offer('standby', 'Standby'), offer('maintenance', 'Maintenance')));
   made.dataset.node = member.node;
   return made;
 }
 
 /** @param {Scene} scene */
-export async function overview(scene) {
-  newest = scene;
+export function nodes(scene) {
   const { status, mayOperate } = scene;
   const members = status.nodes || [];
-  const stopped = (status.resources || []).filter(resource => resource.primitive && !resource.running);
-  const pending = (status.pending || []).slice(0, 10);
-  return html('div.overview',
-    html('section.card', html('div.row', html('h2', 'Links'), html('span.quiet.end', status.quorum.quorate && `${members.filter(isUp).length} of ${members.length} nodes`)),
-      links(status), ...(status.notes || []).map(note => html('p.quiet', note)),
-      mayOperate && html('div.buttons', button('button', 'cluster', () => maintainCluster(!status.maintenance),
-        status.maintenance ? 'End cluster maintenance' : 'Cluster maintenance'))),
-    html('div.stack', html('div.nodes', ...members.map(member => card(scene, member))),
-      stopped.length > 0 && html('section.card.node', html('h2', 'Not running'), html('ul', ...stopped.map(resource => line(resource)))),
-      pending.length > 0 && html('section.card', html('h2', 'Under way'), html('ul', ...pending.map(action =>
-        html('li', `${action.does} ${action.resource || action.target || ''} on ${action.node} `, html('span.quiet', action.why)))))));
+  return html('div.stack', html('div.nodes', ...members.map(member => card(scene, member))),
+    html('div.halves',
+      html('section.card', html('div.row', html('h2', 'Links'), html('span.quiet.end', status.quorum.quorate && `${members.filter(isUp).length} of ${members.length} nodes`)),
+        links(status), ownLinks(status), ...(status.notes || []).map(note => html('p.quiet', sentence(note)))),
+      html('div.stack', lease(status.node), witness(status),
+        mayOperate && html('section.card', html('h2', 'Maintenance'), html('p.quiet', 'In maintenance the cluster starts, stops and moves nothing, so you can work on the services by hand.'),
+          html('div.buttons', button('button', 'cluster', () => maintainCluster(!status.maintenance), status.maintenance ? 'End cluster maintenance' : 'Cluster maintenance'))))));
 }

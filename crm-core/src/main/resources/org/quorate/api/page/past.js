@@ -1,7 +1,10 @@
 // The incidents, and the changes of the configuration.
-import { closing, open, undo } from './actions.js';
+import { undo } from './actions.js';
 import { call, trouble } from './api.js';
-import { button, html, millis, seconds, when } from './dom.js';
+import { committed, happened } from './asked.js';
+import { open, refused } from './dialog.js';
+import { button, html, millis, seconds, sentence, when } from './dom.js';
+import { current } from './scene.js';
 
 /** @typedef {import('./types').Incident} Incident */
 /** @typedef {import('./types').Change} Change */
@@ -9,28 +12,10 @@ import { button, html, millis, seconds, when } from './dom.js';
 
 const MOST = 50;
 
-/**
- * Reading the history takes the daemon a while, so it is asked again only when the key changes.
- * @template T
- * @param {string} path
- * @returns {(key: number) => Promise<T>}
- */
-export function cached(path) {
-  /** @type {{ key: number, reply: Promise<T> } | undefined} */
-  let known;
-  return key => {
-    if (!known || known.key !== key) {
-      known = { key, reply: call(path) };
-      known.reply.catch(() => { known = undefined; });
-    }
-    return known.reply;
-  };
+/** @param {string} [why] */
+function unread(why) {
+  return html(why ? 'p.card.bad' : 'p.card', why || 'The history is being read…');
 }
-
-/** @type {(key: number) => Promise<{ incidents: Incident[] }>} */
-const allIncidents = cached('history/incidents');
-/** @type {(key: number) => Promise<{ changes: Change[] }>} */
-const allChanges = cached('history/changes');
 
 /** @param {Incident} incident */
 function outcome(incident) {
@@ -49,7 +34,7 @@ function bars(incident) {
   const first = Math.min(...shown.map(outage => Date.parse(outage.from)));
   const span = Math.max(1, ...shown.map(outage => Date.parse(outage.from) - first + millis(outage.length)));
   return shown.map(outage => {
-    const bar = html('i');
+    const bar = html('i.bad');
     bar.style.marginLeft = `${100 * (Date.parse(outage.from) - first) / span}%`;
     bar.style.width = `${100 * millis(outage.length) / span}%`;
     return html('div.bar.quiet', html('span', outage.resource), html('div', bar), html('span', seconds(millis(outage.length))));
@@ -62,46 +47,51 @@ async function openIncident(number) {
     /** @type {{ incidents: Incident[] }} */
     const { incidents: [incident] } = await call(`history/incidents?number=${number}`);
     const events = (incident.timeline || []).filter(event => event.kind !== 'transition');
-    open(`Incident ${number}: ${outcome(incident).word}`, html('div.buttons', closing()), html('h3', 'What happened'),
+    open(`Incident ${number}: ${outcome(incident).word}`, html('p.quiet', when(incident.cause.at)), html('h3', 'What happened'),
       html('ol.steps', ...events.map(event => html(event.kind === 'failure' ? 'li.bad' : 'li',
         html('span.quiet', `+${seconds(Math.max(0, Date.parse(event.at) - Date.parse(incident.cause.at)))}`),
         html('span', (event.kind === 'planned' ? 'decided: ' : '') + event.text)))),
-      html('h3', 'What to change'), html('ul', ...(incident.advice || []).map(text => html('li', text))));
+      html('h3', 'What to change'), html('ul', ...(incident.advice || []).map(text => html('li', sentence(text)))));
   } catch (error) {
-    open(`Incident ${number}`, html('p.bad', trouble(error)), html('div.buttons', closing()));
+    refused(`Incident ${number}`, error);
   }
 }
 
 /** @param {Scene} scene */
-export async function incidents({ status }) {
-  const newest = (await allIncidents(status.index)).incidents.slice(-MOST).reverse();
+export function incidents({ status }) {
+  const { reply, trouble: why } = happened(status.index);
+  if (!reply) {
+    return unread(why);
+  }
+  const newest = reply.incidents.slice(-MOST).reverse();
   return newest.length === 0 ? html('p.card', 'No incident is recorded.') : html('ol.timeline.stack', ...newest.map(incident => {
     const { tone, word } = outcome(incident);
     return html(`li.${tone === 'bad' ? 'warn' : tone}`, html('section.card',
-      html('div.row', html('b', incident.cause.text), html(`span.pill.end.${tone}`, word)),
+      html('div.row', html('b', incident.cause.text), incident.cause.drill && html('span.pill.idle', 'drill'), html(`span.pill.end.${tone}`, word)),
       html('p.quiet', when(incident.cause.at), incident.cause.unnoticed && ` · noticed after ${seconds(millis(incident.cause.unnoticed))}, and then:`), ...bars(incident),
       html('div.buttons', button('button', `incident ${incident.number}`, () => openIncident(incident.number), 'What happened'))));
   }));
 }
 
-/**
- * @param {Change} change
- * @param {boolean} mayOperate
- */
-async function openChange(change, mayOperate) {
+/** @param {Change} change */
+export async function openChange(change) {
   /** @type {{ diff: string[] }} */
   const { diff } = await call(`history/diff?number=${change.version}`).catch(error => ({ diff: [trouble(error)] }));
   open(`Change ${change.version}`, html('p.quiet', change.message),
     html('pre', ...diff.map(line => html(line.startsWith('+') ? 'span.good' : line.startsWith('-') ? 'span.bad' : 'span.idle', line))),
-    html('div.buttons', closing(), mayOperate && button('button', 'undo', () => undo(change.version), 'Undo')));
+    current().mayOperate && html('div.buttons', button('button', 'undo', () => undo(change.version), 'Undo')));
 }
 
 /** @param {Scene} scene */
-export async function changes({ status, mayOperate }) {
-  const newest = (await allChanges(status.configurationVersion)).changes.slice(0, MOST);
+export function changes({ status, mayOperate }) {
+  const { reply, trouble: why } = committed(status.configurationVersion);
+  if (!reply) {
+    return unread(why);
+  }
+  const newest = reply.changes.slice(0, MOST);
   return newest.length === 0 ? html('p.card', 'Nothing has been committed yet.') : html('ol.timeline.stack', ...newest.map(change =>
     html('li.idle', html('section.card.row',
       html('div', html('b', change.message.slice(0, 200) || '(no message)'),
         html('p.quiet', `${change.version} · ${when(change.at)} · ${change.user} on ${change.node}`)),
-      change.content && button('button.end', `change ${change.version}`, () => openChange(change, mayOperate), mayOperate ? 'Diff and undo' : 'Diff')))));
+      change.content && button('button.end', `change ${change.version}`, () => openChange(change), mayOperate ? 'Diff and undo' : 'Diff')))));
 }
