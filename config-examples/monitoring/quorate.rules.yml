@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; see docs/monitoring.md. They expect the scrape job to be called "quorate".
+# Alert rules for Prometheus; see docs/operate/monitoring.md. They expect the scrape job to be called "quorate".
 groups:
   - name: quorate
     rules:
@@ -44,7 +44,7 @@ groups:
         expr: quorate_lease_margin_seconds / quorate_lease_seconds < 0.15 and on (instance) ha_cluster_corosync_quorate == 1
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} nearly loses its lease; see docs/timing.md."}
+        annotations: {summary: "{{ $labels.instance }} nearly loses its lease; see docs/operate/timing.md."}
       - alert: QuorateCertificateEnds
         expr: quorate_certificate_expiry_timestamp_seconds - time() < 180 * 86400
         labels: {severity: warning}

@@ -7,7 +7,7 @@ fail() {
     exit 1
 }
 
-[ -n "${CRM_alert_kind:-}" ] || fail "this is an alert agent; see docs/monitoring.md"
+[ -n "${CRM_alert_kind:-}" ] || fail "this is an alert agent; see docs/operate/monitoring.md"
 [ -n "${CRM_alert_recipient:-}" ] || fail "the alert has no recipient; add one with 'to'"
 
 node=${CRM_alert_node:-} resource=${CRM_alert_rsc:-} description=${CRM_alert_desc:-} code=${CRM_alert_rc:-0}

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the control API (docs/api.md) on a unix socket. Each connection gets a virtual thread, while
- * there are {@link Seats}.
+ * Serves the control API (docs/reference/api.md) on a unix socket. Each connection gets a virtual thread,
+ * while there are {@link Seats}.
  */
 public final class ApiServer implements AutoCloseable {
 

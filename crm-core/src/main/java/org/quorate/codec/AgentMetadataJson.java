@@ -14,7 +14,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 
-/** Encodes agent metadata in the form that docs/api.md describes. */
+/** Encodes agent metadata in the form that docs/reference/api.md describes. */
 public final class AgentMetadataJson {
 
     private AgentMetadataJson() {}

@@ -16,8 +16,8 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
 
 /**
- * Configurations, edits and problems as JSON, in the form that docs/api.md describes. Reading throws
- * {@link CodecException} with the path of the error.
+ * Configurations, edits and problems as JSON, in the form that docs/reference/api.md describes. Reading
+ * throws {@link CodecException} with the path of the error.
  */
 public final class ConfigurationJson {
 

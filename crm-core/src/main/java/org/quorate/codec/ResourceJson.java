@@ -14,7 +14,7 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 
-/** Resources, in the form that docs/api.md describes. */
+/** Resources, in the form that docs/reference/api.md describes. */
 final class ResourceJson {
 
     private ResourceJson() {}

@@ -1,5 +1,5 @@
 /**
- * The status as metrics for Prometheus (docs/monitoring.md).
+ * The status as metrics for Prometheus (docs/operate/monitoring.md).
  *
  * <p>Kind: pure.
  */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The transactions that a copy of replicated data holds (docs/replication.md). */
+/** The transactions that a copy of replicated data holds (docs/operate/replication.md). */
 public final class DataPosition {
 
     /** The prefix of the node attribute that holds a resource's data position. */

@@ -9,8 +9,9 @@ import org.quorate.model.Resource.Primitive;
 
 /**
  * Knows the fence devices that can report success while their target runs on. Their success is no proof, so
- * they never fence a node by themselves (docs/fencing.md). The lists follow the source of fence-agents 4.12
- * and cluster-glue 1.0.12. An agent that is not listed is trusted to keep the promise of the fence agent API.
+ * they never fence a node by themselves (docs/operate/fencing.md). The lists follow the source of
+ * fence-agents 4.12 and cluster-glue 1.0.12. An agent that is not listed is trusted to keep the promise of
+ * the fence agent API.
  */
 public final class FencingProof {
 

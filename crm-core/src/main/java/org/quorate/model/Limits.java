@@ -1,6 +1,6 @@
 package org.quorate.model;
 
-/** The limits of new input (docs/limits.md). Logs and snapshots replay whatever they hold. */
+/** The limits of new input (docs/reference/limits.md). Logs and snapshots replay whatever they hold. */
 public final class Limits {
 
     /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.model.Resource.Primitive;
 
-/** The names under which a witness is configured as a fence device (docs/witness.md). */
+/** The names under which a witness is configured as a fence device (docs/operate/witness.md). */
 public final class WitnessAgents {
 
     public static final AgentName OWN = AgentName.parse("stonith:witness").orElseThrow();

@@ -26,7 +26,7 @@ import org.quorate.state.ownership.Witnesses;
 import org.quorate.transition.Readiness;
 
 /**
- * The next step of a member, from its notices and the agreed state alone (docs/clouds.md).
+ * The next step of a member, from its notices and the agreed state alone (docs/operate/clouds.md).
  *
  * @param notices all that are announced for its machine
  */

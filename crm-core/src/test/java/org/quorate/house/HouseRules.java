@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The dependency rules of docs/architecture.md, for crm-core. */
+/** The dependency rules of docs/design/architecture.md, for crm-core. */
 final class HouseRules {
 
     static final String ROOT = "org.quorate.";

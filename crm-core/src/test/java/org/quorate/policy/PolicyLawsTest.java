@@ -30,7 +30,8 @@ import org.quorate.policy.play.Simulation;
 class PolicyLawsTest {
 
     /**
-     * In these seeds, two resources keep moving away from each other's previous node (docs/differences.md).
+     * In these seeds, two resources keep moving away from each other's previous node
+     * (docs/reference/differences.md).
      */
     private static final Set<Integer> RESTLESS = Set.of(94);
 

@@ -16,8 +16,8 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 
 /**
- * Measures how soon the agent of a killed nginx is called, and how long it takes (docs/measurements.md). An
- * alert agent records the end and duration of each operation.
+ * Measures how soon the agent of a killed nginx is called, and how long it takes
+ * (docs/reference/measurements.md). An alert agent records the end and duration of each operation.
  */
 class ReactionTrial {
 

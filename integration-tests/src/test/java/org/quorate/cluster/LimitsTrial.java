@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Timeout;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabNode;
 
-/** {@code ./verify --limits}: input past the limits of docs/limits.md, and large input below them. */
+/**
+ * {@code ./verify --limits}: input past the limits of docs/reference/limits.md, and large input below them.
+ */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class LimitsTrial {
 

@@ -106,7 +106,10 @@ class RestartIT {
         });
     }
 
-    /** Lowers failure detection in steps, because one large step would end the leases. See docs/timing.md. */
+    /**
+     * Lowers failure detection in steps, because one large step would end the leases. See
+     * docs/operate/timing.md.
+     */
     private void lowerByHalves(String... detections) throws IOException {
         for (var detection : detections) {
             test.crm(test.active("web"), "configure", "property", "failure-detection=" + detection);

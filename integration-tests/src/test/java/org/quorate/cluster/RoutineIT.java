@@ -107,7 +107,7 @@ class RoutineIT {
     void aNodeIsPatchedAsTheManualSays() throws IOException {
         lab.must("n1", "crm resource move vip n2 && crm cluster wait");
         for (var heading : List.of("Drain it", "Bring it back")) {
-            for (var step : ManualPage.steps("patching.md", heading, NODES)) {
+            for (var step : ManualPage.steps("operate/patching.md", heading, NODES)) {
                 lab.must(step.node(), step.command());
             }
             assertThat(lab.must("n1", "ip address")).contains("10.77.0.100/");

@@ -15,9 +15,9 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * {@code ./verify --upgrade}: upgrades a cluster node by node as docs/upgrade.md describes, and uses it with
- * mixed versions. It takes one node back, if that version can read the log, and then turns graces on if
- * they are off. It is not part of the normal build, because it needs a build of the earlier version.
+ * {@code ./verify --upgrade}: upgrades a cluster node by node as docs/operate/upgrade.md describes, and uses
+ * it with mixed versions. It takes one node back, if that version can read the log, and then turns graces on
+ * if they are off. It is not part of the normal build, because it needs a build of the earlier version.
  */
 class UpgradeTrial {
 

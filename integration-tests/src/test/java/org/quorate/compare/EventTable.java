@@ -101,8 +101,8 @@ final class EventTable {
         Function<EventOutcome, String> silence = outcome -> Optional.ofNullable(outcome.silence())
                 .map(EventOutcome::seconds).orElse("not measured");
         return List.of(
-                "| default settings, Debian's agents, two cores ([tables](docs/comparison.md)) | Quorate"
-                        + " | Pacemaker |",
+                "| default settings, Debian's agents, two cores ([tables](docs/reference/comparison.md))"
+                        + " | Quorate | Pacemaker |",
                 "|---|---|---|",
                 headline("outage of an address and nginx when their node dies",
                         "nginx: " + OutageEvents.POWER_LOSS,

@@ -31,7 +31,7 @@ class EventsTrial {
                 .filter(lane -> !lane.events().isEmpty()).toList()).toList();
         var lanes = rounds.stream().flatMap(List::stream).toList();
         assertThat(lanes)
-                .withFailMessage("no event has the words '%s' in its name; docs/comparison.md lists them",
+                .withFailMessage("no event has the words '%s'; docs/reference/comparison.md lists them",
                         words)
                 .isNotEmpty();
         var folder = Files.createDirectories(RESULTS.resolve("events"));

@@ -27,8 +27,8 @@ import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * {@code ./verify --moving}: types docs/moving.md beside Debian's Pacemaker and keepalived, while a client
- * calls. The nodes have no systemd, so a {@code systemctl} line sends the signal that the unit would.
+ * {@code ./verify --moving}: types docs/start/moving.md beside Debian's Pacemaker and keepalived, while a
+ * client calls. The nodes have no systemd, so a {@code systemctl} line sends the signal that the unit would.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class MovingTrial {
@@ -112,7 +112,7 @@ class MovingTrial {
     }
 
     private void typePage(String heading) throws IOException {
-        for (var step : ManualPage.steps("moving.md", heading, NODES)) {
+        for (var step : ManualPage.steps("start/moving.md", heading, NODES)) {
             type(step);
         }
     }

@@ -8,7 +8,7 @@ import java.util.SequencedMap;
 
 /**
  * What Quorate must tell its agents: what Pacemaker was recorded to tell them, but for the differences in
- * docs/differences.md.
+ * docs/reference/differences.md.
  *
  * @param pacemaker the transcript of every story
  * @param quorate the transcripts of the stories that differ

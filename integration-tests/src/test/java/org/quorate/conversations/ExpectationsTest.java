@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class ExpectationsTest {
 
-    private static final Path DIFFERENCES = Path.of("../docs/differences.md");
+    private static final Path DIFFERENCES = Path.of("../docs/reference/differences.md");
 
     @Test
     void everyStoryIsRecordedOnce() throws IOException {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * {@code ./verify --crowd}: the storm's most crowded machine, under one kind of fault again and again
- * (docs/faults.md).
+ * (docs/design/faults.md).
  */
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 class CrowdTrial {

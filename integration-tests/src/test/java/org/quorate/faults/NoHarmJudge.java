@@ -10,7 +10,7 @@ import org.quorate.faults.RoundRecord.Shot;
 
 /**
  * The second judge: no service ends and no node is fenced unless it was asked to, or another node could have
- * taken over. No daemon ends that no fault has hit. docs/faults.md lists what it allows.
+ * taken over. No daemon ends that no fault has hit. docs/design/faults.md lists what it allows.
  */
 final class NoHarmJudge {
 

@@ -13,8 +13,8 @@ import org.quorate.faults.RoundRecord.Period;
 
 /**
  * The first judge: no resource has two owners, and none runs past the moment at which another node may start
- * it. That moment comes from the heartbeats on the wire and the times in docs/timing.md, so it does not
- * matter how slow the other node was.
+ * it. That moment comes from the heartbeats on the wire and the times in docs/operate/timing.md, so it does
+ * not matter how slow the other node was.
  */
 final class OneOwnerJudge {
 

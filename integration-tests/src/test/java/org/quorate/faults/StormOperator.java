@@ -148,7 +148,7 @@ final class StormOperator {
         return said.succeeded();
     }
 
-    /** Does what the manual leaves to a human: see "What the judges allow" in docs/faults.md. */
+    /** Does what the manual leaves to a human: see "What the judges allow" in docs/design/faults.md. */
     void followAdvice() throws IOException {
         for (var node : cluster.lab().nodes()) {
             if (round.shape() == StormShape.FENCED_PAIR && !node.isAlive()) {

@@ -10,7 +10,7 @@ import java.util.List;
  */
 record StormService(String name, Kind kind, Manner manner, String home) {
 
-    /** What docs/timing.md promises for it when its node is silent. */
+    /** What docs/operate/timing.md promises for it when its node is silent. */
     enum Kind {
 
         /** Is paused after the lease, and resumes unless another node has taken it. */

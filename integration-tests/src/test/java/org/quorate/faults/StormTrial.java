@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@code ./verify --storm}: one round after the other, until the time is over (docs/faults.md). */
+/** {@code ./verify --storm}: one round after the other, until the time is over (docs/design/faults.md). */
 class StormTrial {
 
     /** Its machines take minutes to set up, so they are kept until a round fails. */

@@ -15,7 +15,10 @@ import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
 import org.quorate.faults.Testimony.Said;
 
-/** The fourth judge: monitoring, forecast and history say what has happened. docs/faults.md has its rules. */
+/**
+ * The fourth judge: monitoring, forecast and history say what has happened. docs/design/faults.md has its
+ * rules.
+ */
 final class TruthJudge {
 
     /** A power loss of this length has had all its consequences, also in the second node of a pair. */

@@ -96,7 +96,7 @@ class PackagesTrial {
             var line = step.command().contains("TOKEN")
                     ? step.command().replace("TOKEN", tokens.remove())
                     : step.command().replace("CLONE", CLONE.toString());
-            type(step.node(), (page.equals("backup.md") ? "echo 'correct horse' | " : "") + line);
+            type(step.node(), (page.equals("operate/backup.md") ? "echo 'correct horse' | " : "") + line);
         }
     }
 
@@ -112,17 +112,17 @@ class PackagesTrial {
             type(name, "dpkg --status crmsh >/dev/null 2>&1 && dpkg-divert --local --rename /usr/sbin/crm || "
                     + ":");
         }
-        typePage("install.md", "The first machine");
+        typePage("start/install.md", "The first machine");
         type("n1", SLOW);
-        typePage("install.md", "The others");
-        typePage("install.md", "A first service");
+        typePage("start/install.md", "The others");
+        typePage("start/install.md", "A first service");
         type("arb", "ping -c 1 -w 10 10.77.0.100");
         assertThat(type("n2", "ls /var/lib/quorate; readlink /proc/$(systemctl show -P MainPID "
                 + "quorated)/exe"))
                 .contains("voter.json", "/usr/lib/quorate/lib/kept/");
-        typePage("backup.md", "Back up");
-        typePage("backup.md", "Restore");
-        typePage("trouble.md", "Something is wrong");
+        typePage("operate/backup.md", "Back up");
+        typePage("operate/backup.md", "Restore");
+        typePage("operate/trouble.md", "Something is wrong");
 
         // The lab boots into a target of its own.
         type("n2", "systemctl is-enabled quorated && systemctl add-wants lab.target quorated");
@@ -132,7 +132,7 @@ class PackagesTrial {
         awaitOutput("n2", "quorate status", "3 of 3 nodes");
 
         var before = type("n1", "systemctl show -P MainPID quorated");
-        typePage("upgrade.md", "From a package");
+        typePage("operate/upgrade.md", "From a package");
         assertThat(type("n1", "systemctl show -P MainPID quorated")).isNotEqualTo(before);
 
         type("n2", "dpkg-divert --local --rename --remove /usr/sbin/crm; apt-get install -y "
@@ -140,7 +140,7 @@ class PackagesTrial {
         assertThat(type("n2", "/usr/sbin/crm_mon -1; /usr/sbin/crm --version; apt-get check"))
                 .contains("Online: [ n1 n2 ]", "crm " + Release.VERSION);
 
-        typePage("install.md", "Remove");
+        typePage("start/install.md", "Remove");
         assertThat(run("n2", "ls -d /usr/lib/quorate /usr/sbin/crm_mon 2>/dev/null; pgrep "
                 + "java").text()).isBlank();
         assertThat(type("n1", "quorate cluster wait; quorate resource locate web-ip; quorate status"))
@@ -150,7 +150,7 @@ class PackagesTrial {
     @Test
     void runsFromATarballInAnotherFolderAndFromAClone() throws IOException {
         var crm = "/srv/ha/quorate/bin/crm ";
-        typePage("install.md", "Without packages");
+        typePage("start/install.md", "Without packages");
         type("n1", SLOW.replace("quorate ", crm));
         type("n2", crm + "cluster join 10.77.0.1 --token " + tokens.remove());
         type("n2", crm + "-w configure primitive vip ocf:quorate:IPaddr ip=10.77.0.100");
@@ -193,10 +193,10 @@ class PackagesTrial {
         var server = WebVip.serverPid(serving);
         serving.start(LabCommand.of("sh", "-c", "exec ip -o monitor address >/run/address-changes"));
 
-        typePage("upgrade.md", "From /opt/quorate to a package");
+        typePage("operate/upgrade.md", "From /opt/quorate to a package");
         assertThat(type("n1", "quorate status")).contains("version " + Release.VERSION, "version before "
                 + "0.2.0");
-        typePage("upgrade.md", "The way back");
+        typePage("operate/upgrade.md", "The way back");
 
         assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
         assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();

@@ -24,8 +24,8 @@ import org.quorate.crmsh.lab.Output;
 import org.quorate.faults.ProgressPrinter;
 
 /**
- * {@code ./verify --moving}: types docs/moving.md on virtual machines, where Debian's units run Pacemaker and
- * sbd with a disk and softdog.
+ * {@code ./verify --moving}: types docs/start/moving.md on virtual machines, where Debian's units run
+ * Pacemaker and sbd with a disk and softdog.
  */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 @ParameterizedClass
@@ -85,7 +85,7 @@ class SbdMovingTrial {
     }
 
     private void typePage(String heading) throws IOException {
-        for (var step : ManualPage.steps("moving.md", heading, nodes)) {
+        for (var step : ManualPage.steps("start/moving.md", heading, nodes)) {
             type(test.node(step.node()), step.command());
         }
     }

@@ -20,7 +20,8 @@ public record Caller(String user, Rights rights) {
     /** The refusal of something that the caller may not do. */
     public CallRefusal refusal(String why) {
         return new CallRefusal(Reply.FORBIDDEN, "",
-                (user.startsWith(Tokens.USER) ? "" : "user ") + user + " " + why + "; see docs/access.md");
+                (user.startsWith(Tokens.USER) ? "" : "user ") + user + " " + why
+                        + "; see docs/operate/access.md");
     }
 
     public void require(Right right) {

@@ -1,5 +1,5 @@
 /**
- * Hands events to the alert agents (docs/monitoring.md).
+ * Hands events to the alert agents (docs/operate/monitoring.md).
  *
  * <p>Kind: edge.
  */

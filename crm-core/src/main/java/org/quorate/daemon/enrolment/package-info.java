@@ -1,6 +1,6 @@
 /**
  * Joining with a token: the desk on the node that has the CA, and the new machine's side
- * (docs/security.md).
+ * (docs/operate/security.md).
  *
  * <p>Kind: edge.
  */

@@ -66,7 +66,7 @@ record KeyDuties(ClusterState state, Voters voters, Keyring keyring) {
     /** Why the log cannot have a keyring yet. */
     Optional<String> obstacle() {
         return FeatureLevel.below(state, FeatureLevel.KEYRING).stream().findFirst()
-                .map(node -> node + " runs an earlier release; upgrade it first (docs/upgrade.md)");
+                .map(node -> node + " runs an earlier release; upgrade it first (docs/operate/upgrade.md)");
     }
 
     Rotation rotation(ClusterKeys.Arbiters restricting) {

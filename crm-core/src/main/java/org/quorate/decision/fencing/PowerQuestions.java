@@ -17,7 +17,8 @@ import org.quorate.state.NodeStatus;
 
 /**
  * Which devices are asked whether a silent node is off. A machine that is off will not come back within its
- * grace, so it is fenced at once. The answer ends no ownership: only the fencing does (docs/fencing.md).
+ * grace, so it is fenced at once. The answer ends no ownership: only the fencing does
+ * (docs/operate/fencing.md).
  */
 public final class PowerQuestions {
 

@@ -22,9 +22,9 @@ import org.quorate.state.work.Reason;
 import org.quorate.state.work.Work;
 
 /**
- * Steers a promotion to the node that lacks the least data (docs/replication.md). Only policy knows which
- * nodes can be promoted at all. So a node that lacks data is ruled out and the plan is made again, at most
- * once per node.
+ * Steers a promotion to the node that lacks the least data (docs/operate/replication.md). Only policy knows
+ * which nodes can be promoted at all. So a node that lacks data is ruled out and the plan is made again, at
+ * most once per node.
  */
 final class FreshestReplica {
 

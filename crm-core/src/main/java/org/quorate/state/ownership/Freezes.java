@@ -7,7 +7,8 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
 /**
- * The grace that a node has at least, while its cloud has announced a freeze of its machine (docs/clouds.md).
+ * The grace that a node has at least, while its cloud has announced a freeze of its machine
+ * (docs/operate/clouds.md).
  */
 public final class Freezes {
 

@@ -1,4 +1,4 @@
-// The parts of the API's replies that the page reads; see docs/api.md.
+// The parts of the API's replies that the page reads; see docs/reference/api.md.
 export interface Place { node: string; role: string; since?: string; failing?: boolean; stopFailed?: boolean; lastKnown?: boolean }
 export interface Failure { node: string; operation: string; count: number; why?: string; at?: string }
 export interface Resource {

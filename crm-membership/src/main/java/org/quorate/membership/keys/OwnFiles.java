@@ -21,7 +21,7 @@ final class OwnFiles {
     private static final String COPY = "Copy ca.pem, node.pem and node-key.pem from this node's folder of "
             + "the cluster's set-up again";
     private static final String ENROL = "Put a copy of that file back, or let this machine join anew: "
-            + "docs/security.md";
+            + "docs/operate/security.md";
 
     private OwnFiles() {}
 

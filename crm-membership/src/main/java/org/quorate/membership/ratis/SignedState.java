@@ -135,7 +135,7 @@ final class SignedState {
     private void follow(Ledger next) {
         if (!next.keyring().equals(ledger.keyring()) && !next.keyring().map(keys::follow).orElse(true)) {
             var why = "the cluster has changed its keys without this node; let it join anew: "
-                    + "docs/security.md";
+                    + "docs/operate/security.md";
             ears.failed(why);
             throw new IllegalStateException(why);
         }

@@ -1,5 +1,5 @@
 /**
- * The file that {@code crm cluster backup} writes (docs/backup.md).
+ * The file that {@code crm cluster backup} writes (docs/operate/backup.md).
  *
  * <p>Kind: edge.
  */

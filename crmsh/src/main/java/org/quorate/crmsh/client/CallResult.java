@@ -10,7 +10,7 @@ public sealed interface CallResult {
     /** The call succeeded. */
     record Done(JsonAt body) implements CallResult {}
 
-    /** The daemon refused, with its HTTP status (docs/api.md says what each means). */
+    /** The daemon refused, with its HTTP status (docs/reference/api.md says what each means). */
     record Refused(int status, List<Problem> problems) implements CallResult {
 
         public Refused {

@@ -43,7 +43,7 @@ record HaCf(List<NodeName> nodes, Failback failback, Fencing fencing, List<Strin
     private static final String LOGS = "the log is /var/log/quorate/quorated.log";
     private static final String NOT_NEEDED = "nothing here needs it";
     private static final String FENCE_DEVICE = "make a fence device instead: crm configure primitive "
-            + "fence-NODE stonith:AGENT params ...; see docs/fencing.md";
+            + "fence-NODE stonith:AGENT params ...; see docs/operate/fencing.md";
 
     private static final Map<String, String> ADVICE = advice();
 

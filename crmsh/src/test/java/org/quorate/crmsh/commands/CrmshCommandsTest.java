@@ -83,7 +83,7 @@ class CrmshCommandsTest {
 
         assertThat(daily()).map(row -> row.getFirst() + "*")
                 .isEqualTo(all().stream().filter(command -> command.endsWith("*")).toList());
-        assertThat(Path.of("../docs/coming-from.md")).content()
+        assertThat(Path.of("../docs/start/coming-from.md")).content()
                 .contains(same + " of the " + daily().size() + " daily");
     }
 

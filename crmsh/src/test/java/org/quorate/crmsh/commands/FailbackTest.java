@@ -17,7 +17,7 @@ import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.language.Lexer;
 
-/** Tests when a resource fails back to its preferred node, as described in docs/checks.md. */
+/** Tests when a resource fails back to its preferred node, as described in docs/operate/checks.md. */
 class FailbackTest {
 
     private static final String CONFIGURATION = """

@@ -1,4 +1,4 @@
-/** The exhaustive search of the witness (docs/simulation.md). */
+/** The exhaustive search of the witness (docs/design/simulation.md). */
 @NullMarked
 package org.quorate.simulation.witness;
 

@@ -160,7 +160,7 @@ final class ClusterHealth {
         if (status.hasMixedVersions()) {
             found.add("the nodes run different versions: " + status.versions().entrySet().stream()
                     .map(node -> node.getKey() + " " + node.getValue()).collect(Collectors.joining(", "))
-                    + "; finish the upgrade (docs/upgrade.md)");
+                    + "; finish the upgrade (docs/operate/upgrade.md)");
         }
         if (!status.remarks().hasGraces()) {
             found.add(

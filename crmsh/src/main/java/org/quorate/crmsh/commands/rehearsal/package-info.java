@@ -1,5 +1,5 @@
 /**
- * {@code crm survive} and {@code crm drill} (docs/rehearsing.md).
+ * {@code crm survive} and {@code crm drill} (docs/operate/rehearsing.md).
  *
  * <p>Kind: edge.
  */
