@@ -11,7 +11,7 @@ else
     printf '[Service]\nEnvironment="QUORATE_JAVA_OPTS=%s"\n' "$2" >/etc/systemd/system/quorated.service.d/lab.conf
 fi
 # The lab has no network, and reading the lists takes a virtual machine a minute.
-rm -rf /var/lib/apt/lists/* /etc/apt/sources.list*
+rm -rf /var/lib/apt/lists/* /etc/apt/sources.list* /var/lib/man-db/auto-update
 mkdir -p /run/sshd
 echo "$1" >/run/authorized
 ssh-keygen -q -t ed25519 -N '' -f /run/host-key

@@ -7,6 +7,9 @@ if [ ! -r /etc/shadow ]; then
     rm -f /etc/shadow
     (umask 077 && sed 's/^\([^:]*\):.*/\1:*:19000:0:99999:7:::/' /etc/passwd >/etc/shadow)
 fi
+# The kernel keeps each of the host's files open that it has read. An index of all manual pages, which dpkg would
+# make, can exceed the host's limit of open files, and then no program starts any more.
+rm -f /var/lib/man-db/auto-update
 # Avoid User Mode Linux's own block device: under network load it stops taking replies, and all callers hang.
 modprobe loop
 losetup /dev/loop0 /run/calls/block
