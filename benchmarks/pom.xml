@@ -4,7 +4,7 @@
   <parent>
     <groupId>org.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <!-- Only the benchmark profile of ./verify builds this module, so that no other build needs JMH. -->
   <artifactId>benchmarks</artifactId>
