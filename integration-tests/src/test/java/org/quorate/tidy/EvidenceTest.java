@@ -1,0 +1,102 @@
+package org.quorate.tidy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code bin/release}, in a repository whose {@code ./verify} does what the files beside it say. */
+class EvidenceTest {
+
+    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    private static final String COMMIT = "git add -A && "
+            + "git -c user.name=t -c user.email=t@localhost commit -qm c";
+
+    @TempDir
+    private Path folder;
+
+    @BeforeEach
+    void makeRepository() throws IOException {
+        type("""
+                mkdir -p repository/bin repository/config repository/docs/reference && cd repository
+                git init -q && cp "$0/bin/release" bin && echo target >.gitignore
+                echo '  <version>1.0.0</version>' >pom.xml
+                printf '%s\\n' 'a | A holds. | small | --a |' 'b | B holds. | large | --b 2 | target/b.md' \\
+                    >config/release.txt
+                cat >verify <<'END'
+                #!/bin/sh
+                echo "$1" >>../calls && echo "## 7 seeds in $PWD/target"
+                [ ! -e "../killed$1" ] || kill -9 $PPID
+                [ ! -e "../fails$1" ] && sleep 0.05 && echo '| lost | 9 s |' >target/b.md
+                END
+                chmod +x verify
+                """ + COMMIT);
+    }
+
+    private String type(String lines) throws IOException {
+        var shell = new ProcessBuilder("sh", "-c", "cd repository 2>/dev/null; " + lines, ROOT.toString())
+                .directory(folder.toFile()).redirectErrorStream(true).start();
+        return new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private String page() throws IOException {
+        return Files.readString(folder.resolve("repository/docs/reference").resolve("evidence.md"));
+    }
+
+    @Test
+    void aKilledRunGoesOnFromItsPageAlone() throws IOException {
+        type("touch ../killed--b; bin/release; rm -r target ../killed--b");
+        assertThat(page()).contains("1 of 2 parts", "| b | B holds. | large | | not run |");
+
+        assertThat(type("bin/release; echo exit $?")).endsWith("exit 0\n");
+
+        assertThat(folder.resolve("calls")).hasContent("--a\n--b\n--b");
+        assertThat(page()).contains("2 of 2 parts have passed. All results are of one commit.",
+                "## a\n\n    ## 7 seeds in target\n\n## b\n\n| lost | 9 s |\n");
+    }
+
+    @Test
+    void aFailureStandsOnThePageWithoutOldFiguresUntilItsPartPasses() throws IOException {
+        assertThat(type("touch ../fails--b; bin/release; echo exit $?")).endsWith("exit 1\n");
+        assertThat(page()).contains("`./verify --b 2` | **FAILED**").doesNotContain("9 s");
+
+        type("rm ../fails--b; touch mend; " + COMMIT + "; bin/release");
+
+        assertThat(page()).contains("2 of 2 parts have passed. The results are of 2 commits.");
+    }
+
+    @Test
+    void aNamedPartIsRepeatedAndANewVersionBeginsAnew() throws IOException {
+        type("bin/release; bin/release b; sed -i s/1.0.0/1.0.1/ pom.xml; " + COMMIT + "; bin/release a");
+
+        assertThat(folder.resolve("calls")).hasContent("--a\n--b\n--b\n--a");
+        assertThat(page()).contains("version 1.0.1", "1 of 2 parts");
+    }
+
+    @Test
+    void refusesAnUnknownPartAndCodeThatIsNotCommitted() throws IOException {
+        assertThat(type("bin/release c; touch edit; bin/release")).contains("has no part 'c'",
+                "committed code");
+        assertThat(folder.resolve("calls")).doesNotExist();
+    }
+
+    @Test
+    void everyLongTestOfVerifyIsInAPart() throws IOException {
+        var parts = Files.readString(ROOT.resolve("config/release.txt"));
+        var flags = Pattern.compile("(?m)^ +\\./verify (--\\w+)")
+                .matcher(Files.readString(ROOT.resolve("verify")))
+                .results().map(found -> found.group(1));
+
+        assertThat(flags.filter(flag -> !parts.contains("| " + flag + " ")))
+                .as("the flags that prove no promise")
+                .containsExactlyInAnyOrder("--release", "--quick", "--test", "--minutes", "--replay",
+                        "--idle",
+                        "--coverage");
+    }
+}
