@@ -9,7 +9,13 @@ mkdir -p "$2"
     echo "licence texts and notices that come with each library."
     echo
     echo "Java runtime: OpenJDK, GPL-2.0 with the Classpath Exception, https://openjdk.org; see runtime/"
+    echo "The manual's web site: the theme of MkDocs (BSD-2-Clause) with Bootstrap, jQuery and Lunr (MIT), and"
+    echo "Font Awesome (OFL-1.1 and MIT); see site/"
 } >"$2/README"
+mkdir -p "$2/site"
+for package in mkdocs libjs-bootstrap4 libjs-jquery libjs-lunr fonts-font-awesome; do
+    cp "/usr/share/doc/$package/copyright" "$2/site/$package"
+done
 cp -RL "$1/runtime/legal" "$2/runtime"
 for jar in "$1"/*.jar; do
     name=$(basename "$jar" .jar)

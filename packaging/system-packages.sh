@@ -75,6 +75,7 @@ main_tree() { # TREE
     link "$1" /usr/share/man/man8/crm.8quorate.gz /usr/share/man/man8/quorate.8.gz
     documents "$1" quorate
     link "$1" $home/docs /usr/share/doc/quorate/docs
+    link "$1" $home/html /usr/share/doc/quorate/html
     link "$1" $home/config-examples /usr/share/doc/quorate/config-examples
 }
 

@@ -28,7 +28,7 @@ class RoutineIT {
 
     @BeforeAll
     void formAPair() throws IOException {
-        lab = new BareMachines(NODES.toArray(String[]::new));
+        lab = new BareMachines("n1", "n2", "arb", "n3");
         for (var node : NODES) {
             lab.must(node, "ip address add 10.78.0." + (NODES.indexOf(node) + 1) + "/24 dev eth0");
         }
@@ -40,6 +40,15 @@ class RoutineIT {
     @AfterAll
     void end() {
         lab.close();
+    }
+
+    private void typePage(String page, String heading) throws IOException {
+        var token = "";
+        for (var step : ManualPage.steps(page, heading, NODES)) {
+            var said = lab.must(step.node(), step.command().replace("TOKEN", token));
+            step.assertShows(said);
+            token = said.replaceAll("(?s).* --token (\\S+).*", "$1");
+        }
     }
 
     private void assertUntouched() throws IOException {
@@ -107,9 +116,7 @@ class RoutineIT {
     void aNodeIsPatchedAsTheManualSays() throws IOException {
         lab.must("n1", "crm resource move vip n2 && crm cluster wait");
         for (var heading : List.of("Drain it", "Bring it back")) {
-            for (var step : ManualPage.steps("operate/patching.md", heading, NODES)) {
-                lab.must(step.node(), step.command());
-            }
+            typePage("operate/patching.md", heading);
             assertThat(lab.must("n1", "ip address")).contains("10.77.0.100/");
         }
         assertThat(lab.must("n2", "crm history incidents")).doesNotContain("lost", "away");
@@ -117,6 +124,18 @@ class RoutineIT {
 
     @Test
     @Order(7)
+    void theNodesAreChangedAsTheManualSays() throws IOException {
+        typePage("operate/nodes.md", "Add a node");
+        assertThat(lab.must("n1", "crm status")).contains("4 of 4 nodes");
+        typePage("operate/nodes.md", "Remove a node");
+        typePage("operate/nodes.md", "Change a node's address");
+
+        assertThat(lab.must("n1", "crm cluster wait && crm status && ip address")).contains("3 of 3 nodes",
+                "10.77.0.100/");
+    }
+
+    @Test
+    @Order(8)
     void allNodesAreStoppedFromOne() throws IOException {
         lab.must("n1", "crm cluster stop --all");
 

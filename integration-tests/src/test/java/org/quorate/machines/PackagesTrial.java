@@ -6,112 +6,31 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cluster.ClusterUnderTest;
-import org.quorate.cluster.ManualPage;
 import org.quorate.crmsh.demo.WebVip;
-import org.quorate.crmsh.lab.BundledScript;
-import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabCommand;
-import org.quorate.crmsh.lab.LabPlan;
-import org.quorate.crmsh.lab.MachineNode;
-import org.quorate.crmsh.lab.Output;
 import org.quorate.crmsh.lab.Poller;
 import org.quorate.faults.ProgressPrinter;
 import org.quorate.model.Release;
 
-/**
- * {@code ./verify --packages}: types the manual's pages on two virtual machines with systemd. The arbiter
- * runs in namespaces, from a tarball.
- */
+/** {@code ./verify --packages}: types the pages on installing, backups and upgrades. */
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
-class PackagesTrial {
+class PackagesTrial extends PackagedMachines {
 
-    private static final Path PACKAGES = Path.of("../target/packages").toAbsolutePath().normalize();
     private static final String EARLIER = Objects.requireNonNull(System.getenv("QUORATE_EARLIER"),
             "QUORATE_EARLIER names the distribution to upgrade from; ./verify --packages sets it");
-    /** {@code ./verify --packages} clones the project there by its URL, and builds it. */
-    private static final Path CLONE = PACKAGES.resolveSibling("clone");
-    private static final List<String> MACHINES = List.of("n1", "n2");
-    private static final Duration STEP = Duration.ofMinutes(5);
     /** A machine starts JVMs on its one slow processor while it serves, so answers can be late. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final String SLOW = "quorate configure property failure-detection=10s";
-    private static final String OPTIONS = MachineNode.FOR_JAVA.getOrDefault("QUORATE_JAVA_OPTS", "");
-
-    private final ArrayDeque<String> tokens = new ArrayDeque<>();
-    private Lab lab;
-
-    /** The machines keep their root file system over a reboot. */
-    @BeforeEach
-    void boot(@TempDir Path disks) throws IOException, InterruptedException {
-        for (var name : MACHINES) {
-            var image = Files.createDirectories(disks.resolve(name)).resolve("root.img").toString();
-            assertThat(new ProcessBuilder("/sbin/mkfs.ext4", "-q", image, "1G").inheritIO().start().waitFor())
-                    .isZero();
-        }
-        lab = Lab.open(
-                LabPlan.of("n1", "n2", "arb").withMachines("n1", "n2").withSystemd().withDisksUnder(disks));
-        type("arb", "set -- /opt; " + BundledScript.of(ClusterUnderTest.class, "own-folders.sh"));
-        for (var name : MACHINES) {
-            type(name, "mkdir /etc/systemd/system/quorated.service.d && printf "
-                    + "'[Service]\\nEnvironment=\"%s\"\\n' 'QUORATE_JAVA_OPTS=" + OPTIONS + "' "
-                    + ">/etc/systemd/system/quorated.service.d/lab.conf");
-        }
-    }
-
-    @AfterEach
-    void end() {
-        lab.close();
-    }
-
-    private Output run(String node, String line) throws IOException {
-        return lab.node(node).exec(List.of("env", "HOME=/run", "DEBIAN_FRONTEND=noninteractive",
-                "QUORATE_JAVA_OPTS=" + (MACHINES.contains(node) ? OPTIONS : ""), "sh", "-c",
-                "cd \"$1\"; exec </dev/null; " + line, "sh", PACKAGES.toString()), STEP);
-    }
-
-    private String type(String node, String line) throws IOException {
-        var output = run(node, line);
-        if (!output.succeeded()) {
-            throw new AssertionError(node + "# " + line + "\n" + output.text() + run(node,
-                    "date; journalctl -n 15 -u quorated; tail -n 15 /var/log/quorate/quorated.log").text());
-        }
-        output.text().lines().filter(said -> said.startsWith("  crm cluster join "))
-                .forEach(said -> tokens.add(said.substring(said.lastIndexOf(' ') + 1)));
-        return output.text().strip();
-    }
-
-    private void typePage(String page, String heading) throws IOException {
-        for (var step : ManualPage.steps(page, heading, MACHINES)) {
-            var line = step.command().contains("TOKEN")
-                    ? step.command().replace("TOKEN", tokens.remove())
-                    : step.command().replace("CLONE", CLONE.toString());
-            type(step.node(), (page.equals("operate/backup.md") ? "echo 'correct horse' | " : "") + line);
-        }
-    }
-
-    private void awaitOutput(String node, String line, String wanted) {
-        Awaitility.await(node + "# " + line).atMost(STEP).pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(run(node, line).text()).contains(wanted));
-    }
 
     @Test
     void installsRebootsUpgradesAndIsRemoved() throws IOException {
-        // The host has crmsh, and so have the machines. Its crm comes first in root's PATH.
-        for (var name : MACHINES) {
-            type(name, "dpkg --status crmsh >/dev/null 2>&1 && dpkg-divert --local --rename /usr/sbin/crm || "
-                    + ":");
-        }
+        hideCrmsh();
         typePage("start/install.md", "The first machine");
         type("n1", SLOW);
         typePage("start/install.md", "The others");

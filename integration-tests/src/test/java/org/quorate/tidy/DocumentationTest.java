@@ -3,6 +3,7 @@ package org.quorate.tidy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +33,32 @@ class DocumentationTest {
     }
 
     @Test
+    void theIndexesListEveryPageAndExample() throws IOException {
+        for (var folder : List.of("start", "operate", "reference")) {
+            assertThat(pages("docs/" + folder)).allSatisfy(page -> assertThat(ROOT.resolve("docs/README.md"))
+                    .content().contains("](" + folder + "/" + page.getFileName() + ")"));
+        }
+        try (var folders = Files.list(ROOT.resolve("config-examples"))) {
+            assertThat(folders.filter(Files::isDirectory))
+                    .allSatisfy(example -> assertThat(ROOT.resolve("config-examples/README.md")).content()
+                            .contains("](" + example.getFileName() + ")"));
+        }
+    }
+
+    @Test
+    void theSiteIsBuiltWithASearchAndFetchesNothing(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        var build = new ProcessBuilder(ROOT.resolve("bin/site").toString(), folder.resolve("html").toString())
+                .redirectErrorStream(true).start();
+        var said = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(build.waitFor()).as(said).isZero();
+        assertThat(folder.resolve("html/search/search_index.json")).content().contains("pulled plug");
+        assertThat(folder.resolve("html/docs/start/concepts.html")).content().contains("silence.svg")
+                .doesNotContainPattern("<(script|link)[^>]*(src|href)=\"(https?:)?//");
+    }
+
+    @Test
     void findsAMissingFileAndAMissingHeading(@TempDir Path folder) throws IOException {
         var page = Files.writeString(folder.resolve("a.md"),
                 "# One: two\n[1](a.md) [2](#one-two) [3](b.md) [4](a.md#three)");
@@ -43,7 +70,7 @@ class DocumentationTest {
     void thePagesOfThePartsHaveFewerThan150Lines() throws IOException {
         assertThat(pages("docs/design")).filteredOn(page -> !page.endsWith("simulation.md")
                 && !page.endsWith("faults.md")).isNotEmpty().allSatisfy(
-                page -> assertThat(Files.readAllLines(page).size()).isLessThan(150));
+                        page -> assertThat(Files.readAllLines(page).size()).isLessThan(150));
     }
 
     @Test

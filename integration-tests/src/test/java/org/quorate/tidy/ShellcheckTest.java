@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 /** Lints the scripts that build the packages, and those that the packages run. */
 class ShellcheckTest {
 
-    private static final String SCRIPTS = "verify bin/test-all bin/package packaging/*.sh "
+    private static final String SCRIPTS = "verify bin/test-all bin/package bin/release bin/site "
+            + "packaging/*.sh "
             + "packaging/src/package/package-hook packaging/src/dist/bin/link-pacemaker-commands "
             + "packaging/src/dist/lib/*.sh packaging/src/dist/lib/pcs "
             + "integration-tests/src/test/resources/org/quorate/clients/*.sh"
