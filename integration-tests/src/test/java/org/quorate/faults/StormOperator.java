@@ -177,6 +177,11 @@ final class StormOperator {
                     && (chore.kind() == Chore.Kind.MAINTENANCE || chore.kind() == Chore.Kind.STANDBY)) {
                 finish();
             }
+            // A deleted resource never runs elsewhere, so only the other half of the advice is left.
+            if (said.text().contains("may still run " + chore.target())
+                    && chore.kind() == Chore.Kind.DELETE) {
+                confirmDead(node);
+            }
             if (rejoin.isEmpty() && needsForcedQuorum()) {
                 crm("cluster", "force-quorum", "test");
             }
@@ -189,6 +194,15 @@ final class StormOperator {
             hasRejoined = said.succeeded()
                     && cluster.type(node, patience, List.of("rm", "-f", UNIT_STOPPED)).succeeded();
         });
+    }
+
+    private void confirmDead(LabNode node) throws IOException {
+        story.accept("the operator turns " + node.name() + " off");
+        synchronized (cluster.lab()) {
+            node.kill9();
+        }
+        crm("node", "confirm-dead", node.name());
+        cluster.powerOn(node);
     }
 
     /** A fenced pair must go on by itself, unless the node that is left has rebooted and may not shoot. */
