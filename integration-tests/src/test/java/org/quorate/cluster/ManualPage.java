@@ -21,7 +21,7 @@ public final class ManualPage {
     private static final Pattern TIME = Pattern
             .compile(
                     "\\d{4}-\\d\\d-\\d\\d|\\d\\d:\\d\\d(:\\d\\d(\\.\\d+)?)?"
-                    + "|\\b\\d+(\\.\\d+)? ?(ms|s|min)\\b");
+                            + "|\\b\\d+(\\.\\d+)? ?(ms|s|min)\\b");
 
     /**
      * One command, and the machine that types it.
