@@ -52,6 +52,21 @@ export function link(target, text) {
   return filled(document.createElement('a'), { href: target }, [text]);
 }
 
+/**
+ * One row of a plot of times.
+ * @param {string} label
+ * @param {string} tone
+ * @param {number[]} range in ms
+ * @param {number} scale the ms of the whole width
+ * @param {string} text
+ */
+export function bar(label, tone, [from, until], scale, text) {
+  const filled = html(`i.${tone}`);
+  filled.style.marginLeft = `${100 * from / scale}%`;
+  filled.style.width = `${100 * (until - from) / scale}%`;
+  return html('div.bar', html('span', label), html('div', filled), html('span', text));
+}
+
 /** @param {string} id */
 export function byId(id) {
   return /** @type {HTMLElement} */ (document.getElementById(id));

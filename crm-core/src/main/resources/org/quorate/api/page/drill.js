@@ -1,7 +1,7 @@
 // A drill: its plan, and then the outage that the history has recorded beside the forecast.
 import { call } from './api.js';
 import { confirmation, open, refused, shows } from './dialog.js';
-import { html, millis, seconds, sentence, show } from './dom.js';
+import { bar, html, millis, seconds, sentence, show } from './dom.js';
 
 /** @typedef {import('./types').Drill} Drill */
 /** @typedef {import('./types').Incident} Incident */
@@ -17,20 +17,6 @@ function forecast({ outage, sooner = '0ms', later = '0ms' }) {
 /** @param {Drill} plan */
 function interrupted(plan) {
   return plan.services.filter(fate => millis(fate.outage) > 0);
-}
-
-/**
- * @param {string} label
- * @param {string} tone
- * @param {number[]} range in ms
- * @param {number} scale the ms of the whole width
- * @param {string} text
- */
-function bar(label, tone, [from, until], scale, text) {
-  const filled = html(`i.${tone}`);
-  filled.style.marginLeft = `${100 * from / scale}%`;
-  filled.style.width = `${100 * (until - from) / scale}%`;
-  return html('div.bar', html('span', label), html('div', filled), html('span', text));
 }
 
 /**

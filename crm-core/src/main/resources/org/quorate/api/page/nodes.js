@@ -92,10 +92,11 @@ function witness(status) {
 /**
  * @param {Scene} scene
  * @param {Member} member
+ * @param {import('./types').Service[]} services
  */
-function card({ status, mayOperate }, member) {
+function card({ status, mayOperate }, member, services) {
   const { word, tone } = condition(member);
-  const here = servicesOf(status).filter(({ members }) => members.some(({ running = [] }) => running.some(place => place.node === member.node))).map(({ id }) => id);
+  const here = services.filter(({ members }) => members.some(({ running = [] }) => running.some(place => place.node === member.node))).map(({ id }) => id);
   const others = here.length > MOST_SERVICES ? ` and ${here.length - MOST_SERVICES} more` : '';
   /** @param {'standby' | 'maintenance'} name @param {string} label */
   const offer = (name, label) => button('button', `${name} ${member.node}`, () => switchNode(member, name), member[name] ? `End ${name}` : label);
@@ -116,7 +117,8 @@ function card({ status, mayOperate }, member) {
 export function nodes(scene) {
   const { status, mayOperate } = scene;
   const members = status.nodes || [];
-  return html('div.stack', html('div.nodes', ...members.map(member => card(scene, member))),
+  const services = servicesOf(status);
+  return html('div.stack', html('div.nodes', ...members.map(member => card(scene, member, services))),
     html('div.halves',
       html('section.card', html('div.row', html('h2', 'Links'), html('span.quiet.end', status.quorum.quorate && `${members.filter(isUp).length} of ${members.length} nodes`)),
         links(status), ownLinks(status), ...(status.notes || []).map(note => html('p.quiet', sentence(note)))),

@@ -3,7 +3,7 @@ import { undo } from './actions.js';
 import { call, trouble } from './api.js';
 import { committed, happened } from './asked.js';
 import { open, refused } from './dialog.js';
-import { button, html, millis, seconds, sentence, when } from './dom.js';
+import { bar, button, html, millis, seconds, sentence, when } from './dom.js';
 import { current } from './scene.js';
 
 /** @typedef {import('./types').Incident} Incident */
@@ -34,10 +34,8 @@ function bars(incident) {
   const first = Math.min(...shown.map(outage => Date.parse(outage.from)));
   const span = Math.max(1, ...shown.map(outage => Date.parse(outage.from) - first + millis(outage.length)));
   return shown.map(outage => {
-    const bar = html('i.bad');
-    bar.style.marginLeft = `${100 * (Date.parse(outage.from) - first) / span}%`;
-    bar.style.width = `${100 * millis(outage.length) / span}%`;
-    return html('div.bar.quiet', html('span', outage.resource), html('div', bar), html('span', seconds(millis(outage.length))));
+    const [from, length] = [Date.parse(outage.from) - first, millis(outage.length)];
+    return html('div.quiet', bar(outage.resource, 'bad', [from, from + length], span, seconds(length)));
   });
 }
 
