@@ -95,7 +95,8 @@ final class ProbeResults {
         };
         var overtakers = overtakers(state, run);
         var others = (owns && status.owners().stream().anyMatch(owner -> !owner.node().equals(run.node())
-                && isRival(state, run, owner) && !overtakers.contains(owner.node())))
+                && isRival(state, run, owner) && !overtakers.contains(owner.node())
+                && !isLatecomer(state, run, owner)))
                 || (active.role() == Role.PROMOTED && isAnotherPromoted(state, run.resource()));
         var before = status.on(run.node());
         Activity activity = others || (owns && isGivenAway(state, run, result.result()))
@@ -137,6 +138,18 @@ final class ProbeResults {
     /** An at-least-one resource keeps its lost owners, and they are no reason to stop it after a hiccup. */
     private static boolean isRival(ClusterState state, Run run, PossibleOwner owner) {
         return !state.hasGraces() || !owner.isLost() || Claims.isExclusive(state, run.resource());
+    }
+
+    /**
+     * Whether that owner came after this incarnation, and is not known to run the resource. A probe after a
+     * refresh then finds only what the log had accepted before, so the instance stays healthy.
+     */
+    private static boolean isLatecomer(ClusterState state, Run run, PossibleOwner other) {
+        var status = state.resource(run.resource());
+        return FeatureLevel.of(state) >= FeatureLevel.ZONES
+                && !(status.on(other.node()).activity() instanceof Activity.Active)
+                && status.owners().stream().anyMatch(
+                        own -> own.is(run.node(), run.incarnation()) && own.grantedAt() < other.grantedAt());
     }
 
     /** A paused resource has no address and may have slept through another owner, so it needs a record. */

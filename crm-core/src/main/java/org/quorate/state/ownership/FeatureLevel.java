@@ -57,7 +57,10 @@ public final class FeatureLevel {
     /** Longer graces for an announced freeze. */
     public static final int FREEZES = 16;
 
-    /** The cluster's time zone, tokens that expire, sealed values of alerts, and forfeitures that end. */
+    /**
+     * The cluster's time zone, tokens that expire, sealed values of alerts, forfeitures that end, and a first
+     * owner that a refresh leaves healthy.
+     */
     public static final int ZONES = 17;
 
     /** The highest level that this version supports. */

@@ -14,6 +14,7 @@ import static org.quorate.state.Story.start;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
@@ -177,5 +178,35 @@ class ProbeResultTest {
         story.ended(1, 7);
 
         assertThat(story.owners("db")).isEmpty();
+    }
+
+    /** It runs on n1, a failed probe has made n2 a possible owner too, and both probe again. */
+    private static Story refreshedAfterAFailedProbe(Story told) {
+        told.started("n1", 1, "db").ran(probe("n2", 1, "db"), 1).refresh("db");
+        told.adopt(fresh(probe("n1", 1, "db")), fresh(probe("n2", 1, "db")));
+        return told;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 7", "2, 7", "1, 1", "2, 1", "1, 0", "2, 0"})
+    void aRefreshLeavesTheFirstOwnerHealthyInAnyOrderOfResults(int first, int exitOnN2) {
+        var told = refreshedAfterAFailedProbe(Story.withGraces(3));
+
+        for (int number : new int[]{first, 3 - first}) {
+            told.ended(number, number == 1 ? 0 : exitOnN2);
+        }
+
+        assertThat(told.activity("db", "n1")).isEqualTo(RUNS);
+        assertThat(told.activity("db", "n2"))
+                .isEqualTo(exitOnN2 == 7 ? INACTIVE : new Activity.Failing(Role.STARTED, "monitor_0"));
+    }
+
+    @Test
+    void besideAnEarlierReleaseTheFirstOwnerCountsAsFoundSecond() {
+        var told = refreshedAfterAFailedProbe(story);
+
+        told.ended(1, 0);
+
+        assertThat(told.activity("db", "n1")).isInstanceOf(Activity.Failing.class);
     }
 }
