@@ -6,6 +6,7 @@ import org.quorate.node.LocalState.LeaseClock;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.ownership.Witnesses;
 
 /** Joins the cluster, each time with a new incarnation. */
@@ -29,7 +30,7 @@ final class Joining {
                 && known.life().equals(step.state.self().life())
                 && known.isMember()) {
             step.state = step.state.withPhase(new Phase.In(tried, joining.intent()))
-                    .probingFrom(Reunion.patienceEnd(step, known));
+                    .withJoinAt(Stopgaps.areWanted(step.cluster()) ? step.now.bootNanos() : 0);
             step.say("joined node=" + step.self() + " incarnation=" + tried);
             return;
         }

@@ -186,11 +186,11 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
      * @param lease the last known lease
      * @param holds what may run here, with its deadlines
      * @param graces the timers of the nodes that are away
-     * @param probesFrom until when at-least-one resources are not probed here; see {@link Reunion}
+     * @param joinedAt when it last joined, if it may have served without a majority; see {@link Reunion}
      * @param stopgap present while the node serves without a majority
      * @param leaving when the node asked to leave
      */
-    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces, long probesFrom,
+    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces, long joinedAt,
             Optional<Stopgap> stopgap, Leaving.Begun leaving) {}
 
     public Optional<Stopgap> stopgap() {
@@ -241,27 +241,27 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
     }
 
     LocalState withHolds(Custody changed) {
-        return with(new Clocks(lease(), changed, graces(), clocks.probesFrom(), stopgap(), clocks.leaving()));
+        return with(new Clocks(lease(), changed, graces(), clocks.joinedAt(), stopgap(), clocks.leaving()));
     }
 
     LocalState withGraces(GraceTimers changed) {
-        return with(new Clocks(lease(), holds(), changed, clocks.probesFrom(), stopgap(), clocks.leaving()));
+        return with(new Clocks(lease(), holds(), changed, clocks.joinedAt(), stopgap(), clocks.leaving()));
     }
 
     LocalState withLease(LeaseClock changed) {
-        return with(new Clocks(changed, holds(), graces(), clocks.probesFrom(), stopgap(), clocks.leaving()));
+        return with(new Clocks(changed, holds(), graces(), clocks.joinedAt(), stopgap(), clocks.leaving()));
     }
 
-    LocalState probingFrom(long bootNanos) {
+    LocalState withJoinAt(long bootNanos) {
         return with(new Clocks(lease(), holds(), graces(), bootNanos, stopgap(), clocks.leaving()));
     }
 
     LocalState withStopgap(Optional<Stopgap> changed) {
-        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), changed, clocks.leaving()));
+        return with(new Clocks(lease(), holds(), graces(), clocks.joinedAt(), changed, clocks.leaving()));
     }
 
     LocalState withLeaving(Leaving.Begun changed) {
-        return with(new Clocks(lease(), holds(), graces(), clocks.probesFrom(), stopgap(), changed));
+        return with(new Clocks(lease(), holds(), graces(), clocks.joinedAt(), stopgap(), changed));
     }
 
     LocalState withPhase(Phase changed) {

@@ -11,6 +11,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Work;
 
@@ -26,13 +29,13 @@ final class Reunion {
     /** A node that has joined this shortly before has no old reports. A join can be 4 s on its way. */
     private static final Duration TOGETHER = Duration.ofSeconds(5);
 
-    private Reunion() {}
+    /**
+     * How much longer the data of an unfenced pair waits for its former owner to begin a probe. The log would
+     * take an earlier report for a second owner, and restart the data.
+     */
+    private static final Duration REPORTING = Duration.ofSeconds(8);
 
-    /** Until when a node that has just joined waits for the other to join too; 0 if it need not. */
-    static long patienceEnd(NodeStep step, NodeStatus own) {
-        return others(step).anyMatch(other -> other.getValue().since().plus(TOGETHER).isBefore(own.since()))
-                && Stopgaps.areWanted(step.cluster()) ? step.now.plus(PATIENCE) : 0;
-    }
+    private Reunion() {}
 
     /** Whether a probe waits for the other node to rejoin, or to report what it had before. */
     static boolean holdsBack(NodeStep step, ResourceId id) {
@@ -45,10 +48,23 @@ final class Reunion {
         var status = cluster.resource(id);
         Predicate<NodeName> owns = node -> status.owners().stream()
                 .anyMatch(owner -> owner.node().equals(node));
-        boolean mayRejoin = step.now.bootNanos() < step.state.clocks().probesFrom()
-                && others(step).anyMatch(other -> other.getValue().changedAt() < own.changedAt());
-        return mayRejoin || (!owns.test(step.self()) && others(step).map(Map.Entry::getKey)
+        var waited = Duration.ofNanos(step.now.bootNanos() - step.state.clocks().joinedAt());
+        boolean isData = Claims.isExclusive(cluster, id);
+        var patience = isData
+                ? PATIENCE.plus(Owners.timings(cluster.configuration()).failureDetection())
+                : PATIENCE;
+        if (waited.compareTo(patience) < 0
+                && others(step).anyMatch(other -> hasOldReports(other.getValue(), own))) {
+            return true;
+        }
+        boolean mayYetReport = isData && waited.compareTo(patience.plus(REPORTING)) < 0
+                && status.owners().stream().anyMatch(PossibleOwner::isLost);
+        return !owns.test(step.self()) && (mayYetReport || others(step).map(Map.Entry::getKey)
                 .anyMatch(other -> owns.test(other) && isBeingProbed(step, id, other)));
+    }
+
+    private static boolean hasOldReports(NodeStatus other, NodeStatus own) {
+        return other.changedAt() < own.changedAt() && other.since().plus(TOGETHER).isBefore(own.since());
     }
 
     private static boolean isBeingProbed(NodeStep step, ResourceId id, NodeName node) {
