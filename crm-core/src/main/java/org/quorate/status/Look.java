@@ -12,6 +12,7 @@ import org.quorate.membership.Link;
 import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Reach;
+import org.quorate.membership.Timings;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
@@ -68,7 +69,7 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
                 }
             }
         }
-        reach.links().forEach(link -> ofLink(link, detection).ifPresent(signs::add));
+        reach.links().forEach(link -> ofLink(link, timings).ifPresent(signs::add));
         return signs;
     }
 
@@ -119,7 +120,7 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
                 "node " + node + " is not heard" + (isOwner ? ", and its resources may be down" : ""));
     }
 
-    private Optional<Sign> ofLink(Link link, Duration detection) {
+    private Optional<Sign> ofLink(Link link, Timings timings) {
         if (!link.hasFailed()) {
             return Optional.empty();
         }
@@ -129,14 +130,18 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
         }
         var peer = link.peer();
         var name = "link " + link.number() + " from " + self + " to " + peer;
+        var failed = name + " (" + link.to() + ") has failed";
         if (link.isHeard()) {
-            return Optional.of(new Sign(name, isMember(peer) ? 1 : STARTING_LOOKS, Kind.LOG_FAILS, peer,
-                    name + " (" + link.to().host() + ") carries heartbeats but not the log"));
+            // With a long failure-detection, a dead peer still counts as heard when the log's test fails.
+            int looks = isMember(peer) ? 1 : STARTING_LOOKS;
+            return Optional.of(hears(peer, timings.heartbeatPeriod().multipliedBy(2))
+                    ? new Sign(name, looks, Kind.LOG_FAILS, peer,
+                            name + " (" + link.to().host() + ") carries heartbeats but not the log")
+                    : new Sign(name, looks, Kind.HEARTBEATS_FAIL, peer, failed));
         }
         // The links of a node that is away are not at fault.
-        return Optional.of(new Sign(name, PASSING_LOOKS, Kind.HEARTBEATS_FAIL, peer,
-                name + " (" + link.to() + ") has failed"))
-                .filter(_ -> isMember(peer) && !isSilent(peer, detection));
+        return Optional.of(new Sign(name, PASSING_LOOKS, Kind.HEARTBEATS_FAIL, peer, failed))
+                .filter(_ -> isMember(peer) && !isSilent(peer, timings.failureDetection()));
     }
 
     private static boolean isLoopback(HostPort address) {

@@ -266,6 +266,14 @@ class LapsesTest {
     }
 
     @Test
+    void theLogsPortIsNotBlamedWhileHeartbeatsAreOverdueToo() {
+        heard.put(N2, Duration.ofMillis(400));
+        link(Passage.PASSES, Passage.FAILS);
+
+        assertThat(after(1).problems()).containsExactly("link 0 from n1 to n2 (10.0.0.2:7481) has failed");
+    }
+
+    @Test
     void aNodeLagsOnlyIfItStaysBehindWhatWasAppliedALookAgo() {
         for (long index = 8; index < 20; index++) {
             applied.putAll(Map.of(N1, index, N2, index - 1));
