@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
+import org.quorate.model.ResourceId;
 import org.quorate.model.text.Suggestion;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
@@ -174,11 +175,15 @@ final class VoterChanges {
                         .anyMatch(owner -> owner.node().equals(name)))
                 .filter(entry -> Claims.isExclusive(state, entry.getKey()))
                 .map(entry -> entry.getKey().value()).toList();
+        boolean areAllTakenOver = owned.stream()
+                .allMatch(id -> state.configuration().primitive(new ResourceId(id)).isPresent());
+        var advice = areAllTakenOver
+                ? "wait until that runs elsewhere, or, if it is off for certain, type"
+                : "no node takes a deleted resource over, so turn " + name + " off, and type";
         return owned.isEmpty()
                 ? List.of()
                 : List.of(problem("voter " + name, "may still run " + String.join(", ", owned)
-                        + ": wait until that runs elsewhere, or, if it is off for certain, type"
-                        + " crm node confirm-dead " + name));
+                        + ": " + advice + " crm node confirm-dead " + name));
     }
 
     private static List<Problem> tooFew(Voters voters, NodeName name) {

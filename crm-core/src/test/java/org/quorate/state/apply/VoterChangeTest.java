@@ -186,6 +186,18 @@ class VoterChangeTest {
         accepted(ask(remove("n3")));
     }
 
+    @Test
+    void nobodyIsToldToWaitForTheTakeoverOfADeletedResource() {
+        story.started("n3", 1, "db");
+        lose("n3");
+        assertThat(why(ask(replace("n3")))).contains("wait until");
+
+        story.delete("db");
+
+        assertThat(why(ask(replace("n3")))).contains("turn n3 off", "confirm-dead n3")
+                .doesNotContain("wait until");
+    }
+
     /** No takeover clears the owner of such a resource, so the lost node would stay one for ever. */
     @Test
     void anAtLeastOneResourceDoesNotBlockARemoval() {
