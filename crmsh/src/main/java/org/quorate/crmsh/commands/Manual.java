@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.quorate.crmsh.commands.session.Refusal;
 
 /**
@@ -17,6 +18,9 @@ final class Manual {
     private static final String HEADING = "### ";
     /** The indentation of a Markdown code block. */
     private static final String VERBATIM = "    ";
+    /** The beginning of a list's item or of a table's row. */
+    private static final Pattern ITEM = Pattern.compile("[-*] |\\|");
+    private static final Pattern LINK = Pattern.compile("\\[([^\\]]+)]\\([^)]+\\)");
 
     /** @param usage the heading: name and arguments */
     record Section(String usage, List<String> lines) {
@@ -40,8 +44,8 @@ final class Manual {
             boolean isOpen = false;
             for (var line : lines) {
                 boolean isText = !line.isBlank() && !line.startsWith(VERBATIM);
-                if (isText && isOpen && !line.startsWith("- ") && !line.startsWith("|")) {
-                    paragraphs.add(paragraphs.removeLast() + " " + plain(line));
+                if (isText && isOpen && !ITEM.matcher(line).lookingAt()) {
+                    paragraphs.add(paragraphs.removeLast() + " " + plain(line).strip());
                 } else {
                     paragraphs.add(plain(line));
                 }
@@ -112,6 +116,7 @@ final class Manual {
     private static String plain(String line) {
         return line.startsWith(VERBATIM)
                 ? line
-                : line.replace("`", "").replace("**", "").replace("\\<", "<").replace("\\|", "|");
+                : LINK.matcher(line).replaceAll("$1").replace("`", "").replace("**", "").replace("\\<", "<")
+                        .replace("\\|", "|");
     }
 }

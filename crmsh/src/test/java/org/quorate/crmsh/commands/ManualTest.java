@@ -89,4 +89,12 @@ class ManualTest {
         assertThat(screen.out).singleElement().asString().startsWith("move <rsc> [<node>]")
                 .contains("Moves a resource and waits").doesNotContain("`");
     }
+
+    @Test
+    void keepsTheItemsOfAListApartAndShowsOnlyALinksText() {
+        var section = new Manual.Section("add [<a>]",
+                List.of("* one, see", "  [the page](../a.md#b)", "* two [<a>]", "- three"));
+
+        assertThat(section.paragraphs()).containsExactly("* one, see the page", "* two [<a>]", "- three");
+    }
 }
