@@ -108,7 +108,10 @@ public record PairChecks(ClusterState state, Voters voters) {
         if (!exclusive.isEmpty()) {
             obstacle(configuration).ifPresent(why -> warnings.add(new Problem("two machines", exclusive
                     + " will not fail over: " + why
-                    + (hasWatchdog() ? ", and a watchdog is no guard in a pair without a witness" : "")
+                    + (hasWatchdog()
+                            ? ", and on two machines a watchdog allows a takeover only "
+                                    + "together with a witness"
+                            : "")
                     + "; add a witness (crm help cluster witness) or an arbiter (crm help "
                     + "cluster add), configure a fence device that turns a node off, or set "
                     + "exclusivity=at-least-one on what keeps no data"

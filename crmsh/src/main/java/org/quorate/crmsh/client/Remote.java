@@ -15,7 +15,8 @@ public record Remote(HostPort address, String token) {
             throw new IllegalArgumentException(
                     "--host needs a token in QUORATE_TOKEN" + (token.isBlank()
                             ? ""
-                            : ", and that is none: it has qt_, 32 hexadecimal digits, a dot and 32 more")
+                            : ", and this text is not a token: a token has qt_, 32 hexadecimal digits, "
+                                    + "a dot and 32 more")
                             + "; make one on a node: crm access grant NAME read");
         }
         return new Remote(host.matches("(\\[.*]|[^:]*):\\d+")

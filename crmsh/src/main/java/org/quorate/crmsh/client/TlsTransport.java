@@ -24,8 +24,9 @@ final class TlsTransport implements Transport {
     TlsTransport(Remote remote) throws IOException {
         var pin = remote.token().substring(remote.token().lastIndexOf('.') + 1);
         try {
-            var context = new PinnedAuthority(pin, _ -> true, "it is not a data node of the cluster that "
-                    + "made this token, or all tokens were revoked since").context();
+            var context = new PinnedAuthority(pin, _ -> true, "that machine is an arbiter or belongs to "
+                    + "another cluster than this token, or all tokens have been revoked since this one "
+                    + "was made").context();
             socket = (SSLSocket) context.getSocketFactory().createSocket();
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java has no TLS", e);

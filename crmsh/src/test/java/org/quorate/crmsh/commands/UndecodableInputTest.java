@@ -54,7 +54,7 @@ class UndecodableInputTest {
                         .encrypted(LOST));
         shell.screen.answering(LOST, "n");
 
-        assertThat(shell.refused("cluster restore " + backup)).contains("many others open this file");
+        assertThat(shell.refused("cluster restore " + backup)).contains("many other passphrases open this");
         assertThat(shell.screen.out).anyMatch(line -> line.startsWith("backup of old"));
     }
 }

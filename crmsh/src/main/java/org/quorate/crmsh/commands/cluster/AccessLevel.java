@@ -73,7 +73,8 @@ public record AccessLevel(Session session) implements Level {
             return;
         }
         session.say(token);
-        session.screen().errorLine("note: it is shown only now. It opens the page, and works as "
+        session.screen().errorLine("note: the token is shown only now. It opens the cluster's web page, "
+                + "and works as "
                 + "QUORATE_TOKEN with crm --host, once the port is open: "
                 + "crm configure property api=0.0.0.0:7484");
     }
@@ -85,7 +86,8 @@ public record AccessLevel(Session session) implements Level {
 
     private void certificate(Arguments arguments) {
         var certificate = access().maybe("certificate").orElseThrow(
-                () -> Refusal.because("the CA comes with the first token: crm access grant NAME read"))
+                () -> Refusal.because("the API has no certificate authority until you make the first "
+                        + "token: crm access grant NAME read"))
                 .text();
         if (arguments.wantsJson()) {
             session.say("certificate", Json.text(certificate));

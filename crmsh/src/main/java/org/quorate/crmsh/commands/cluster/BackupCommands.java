@@ -86,8 +86,8 @@ record BackupCommands(Session session) {
         var passphrase = session.screen().askSecret("passphrase: ").orElseThrow(BackupCommands::noPassphrase);
         var backup = BackupFile.decrypted(bytes, passphrase.replace("\uFEFF", ""));
         if (Printable.hasLostBytes(passphrase)) {
-            session.warn(List.of(new Problem("the passphrase", "is not UTF-8, so many others open this file "
-                    + "too; make a new backup under another, and delete this one")));
+            session.warn(List.of(new Problem("the passphrase", "is not UTF-8, so many other passphrases "
+                    + "open this file too; make a new backup with a new passphrase, and delete this file")));
         }
         return backup;
     }

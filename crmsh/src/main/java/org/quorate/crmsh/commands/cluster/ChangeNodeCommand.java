@@ -76,8 +76,9 @@ final class ChangeNodeCommand {
             }
             return;
         }
-        if (!options.has("--yes") && !session.confirms("Services move away, and the folder of the set-up may "
-                + "become void. Make " + before + " " + name + " at " + place.get(1) + "?")) {
+        if (!options.has("--yes") && !session.confirms("Services move away from this node, and the keys "
+                + "in the cluster's setup folder may stop working. Make " + before + " " + name + " "
+                + "at " + place.get(1) + "?")) {
             throw Refusal.because("nothing was done");
         }
         change(before, name, place,

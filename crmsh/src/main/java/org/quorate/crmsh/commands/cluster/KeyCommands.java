@@ -31,7 +31,8 @@ final class KeyCommands {
     }
 
     private void rotate(Arguments arguments, Json.Fields request) {
-        if (session.isAtPrompt() && !session.confirms("Tokens and the folder of the set-up become void, and "
+        if (session.isAtPrompt() && !session.confirms("Unused join tokens and the keys in the cluster's "
+                + "setup folder stop working, and "
                 + "earlier releases cannot run this cluster afterwards. Go on?")) {
             throw Refusal.because("nothing was done");
         }

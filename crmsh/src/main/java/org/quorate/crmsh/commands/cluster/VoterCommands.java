@@ -63,7 +63,8 @@ final class VoterCommands {
         }
         awaited(said).ifPresent(voter -> {
             session.say("voter " + voter.number() + " of node " + name
-                    + " is awaited. Where the cluster was set up, in DIR with its folder ca:");
+                    + " is awaited. Make its keys on the machine where the cluster was set up; DIR is "
+                    + "the folder that contains ca:");
             session.say("  " + setUp(voter));
             session.say("then copy DIR/" + name + " to " + name + " as /etc/quorate, and type there:");
             session.say("  crm cluster start");
@@ -147,12 +148,13 @@ final class VoterCommands {
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
             if (said.flag("needsToken", false)) {
-                session.say("If /etc/quorate is lost too, paste there instead a line of: crm cluster token");
+                session.say("If /etc/quorate is lost too, let it join again instead. This prints the "
+                        + "line to paste there: crm cluster token");
                 return;
             }
             session.say(
-                    "If its keys in /etc/quorate are lost too, instead of rejoin, where the cluster was set"
-                            + " up, in DIR with its folder ca:");
+                    "If its keys in /etc/quorate are lost too, do not type rejoin. Make new keys on the "
+                            + "machine where the cluster was set up; DIR is the folder that contains ca:");
             session.say("  " + setUp(voter));
             session.say("and copy DIR/" + name + " to " + name + " as /etc/quorate");
         });

@@ -129,7 +129,8 @@ record WitnessCommand(Session session) {
                 ? "the cluster has no witness"
                 : "the witness is removed; see what the cluster survives now: crm survive"));
         lines.addAll(said.list("submitted",
-                node -> node.text() + " has not withdrawn yet, and needs the witness until it has"));
+                node -> node.text() + " has not withdrawn from the witness yet, so keep the disk or "
+                        + "object available until it has"));
         return lines;
     }
 
@@ -150,7 +151,8 @@ record WitnessCommand(Session session) {
                     "Limit: a node that loses both the cluster and the witness for "
                             + seconds(nodes.stream().map(node -> node.field("outlasts").duration())
                                     .min(Duration::compareTo).orElseThrow())
-                            + " is reset, in a blackout every node. Reach the witness by "
+                            + " is reset. If the whole network fails, that happens to every node. Reach "
+                            + "the witness by "
                             + "another path, or set a longer grace.",
                     "Limit: a hypervisor that pauses a machine pauses softdog too, so a pause "
                             + "that outlasts the takeover can give the data two owners.",
@@ -166,8 +168,9 @@ record WitnessCommand(Session session) {
         return node.maybe("trouble").map(JsonAt::text).orElseGet(() -> node.flag("submitted", false)
                 ? "has submitted; it is taken over " + seconds(node.field("fencedAfter").duration())
                         + " after it falls silent"
-                : "has not submitted, because it is alone, leaves or is in maintenance, or "
-                        + "the witness is stopped or in none of its fencing levels");
+                : "has not submitted to the witness, so the witness cannot fence it. Either the node is "
+                        + "alone, leaving or in maintenance, or the witness is stopped or missing from "
+                        + "its fencing levels");
     }
 
     private static String seconds(Duration time) {

@@ -39,8 +39,10 @@ public record Replies(DaemonPlace place) {
             return Refusal.of(problems);
         }
         return Refusal.because(switch (status) {
-            case NOT_AGREED -> "the cluster did not agree: it has no quorum, or no DC; nothing changed";
-            case OUTCOME_UNKNOWN -> "it is unknown whether it was done; check, and try again";
+            case NOT_AGREED -> "the cluster did not agree: it has no quorum, or has not elected the "
+                    + "node that decides (the DC); nothing changed";
+            case OUTCOME_UNKNOWN -> "it is unknown whether it was done; look at crm status or crm "
+                    + "changes before you try again";
             default -> "the daemon refused (HTTP " + status + ")";
         });
     }
