@@ -51,7 +51,7 @@ public final class Redaction {
 
     public String of(String text) {
         var unnamed = Secrets.without(text, values);
-        // Every pattern needs one of these, and a large cluster's report has a million texts without them.
+        // Every pattern needs one of these, and most texts of a report have none.
         if (!unnamed.contains("=") && !unnamed.contains("set") && !unnamed.contains("://")) {
             return unnamed;
         }
