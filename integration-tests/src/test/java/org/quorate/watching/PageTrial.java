@@ -18,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabNode;
-import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Relay;
 
 /** Uses the page by keyboard in Debian's Chromium, through a failover. Pictures go to target/watching. */
@@ -70,12 +69,7 @@ class PageTrial {
     }
 
     private Relay logIn(LabNode node, String with) throws IOException {
-        var relay = ((NamespaceLab) test.lab()).relay(node.address(), WatchedCluster.API);
-        browser.open("https://" + relay.address() + "/");
-        test.await("the login has the focus", ClusterUnderTest.RECOVERY,
-                () -> browser.evaluate("document.activeElement.id").equals("token"));
-        browser.enter(with);
-        return relay;
+        return WatchedCluster.logIn(test, browser, node, with);
     }
 
     private void view(String name, String text) throws IOException {
@@ -156,6 +150,7 @@ class PageTrial {
     void restartsStopsAndStartsAfterShowingThePlan() throws IOException {
         var node = test.active("web");
         var server = WebVip.serverPid(node);
+        cluster.crm("resource meta vip set target-role Started");
         try (var _ = logIn(node, token)) {
             awaitPlace(node);
             assertThat(plan("restart")).contains("web: stop on " + node.name() + ", start on");
@@ -163,7 +158,7 @@ class PageTrial {
             cluster.crm("cluster wait");
             assertThat(WebVip.serverPid(node)).isNotEqualTo(server);
 
-            assertThat(plan("stop")).contains("will stay down");
+            assertThat(plan("stop")).contains("will stay down", "vip: stop on");
             confirm();
             await(SERVICE, "no node");
             assertThat(plan("start")).contains("web: start on");

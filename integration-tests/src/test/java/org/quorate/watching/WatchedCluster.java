@@ -9,7 +9,9 @@ import java.util.List;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.crmsh.lab.NamespaceLab;
 import org.quorate.crmsh.lab.Output;
+import org.quorate.crmsh.lab.Relay;
 
 /** Three nodes with the example's web service, a power switch, and the ports for the page and for metrics. */
 record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoCloseable {
@@ -61,6 +63,17 @@ record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoC
             }
             return false;
         });
+    }
+
+    /** Opens the node's page through a relay, and types the token. */
+    static Relay logIn(ClusterUnderTest test, Browser browser, LabNode node, String token)
+            throws IOException {
+        var relay = ((NamespaceLab) test.lab()).relay(node.address(), API);
+        browser.open("https://" + relay.address() + "/");
+        test.await("the login has the focus", ClusterUnderTest.RECOVERY,
+                () -> browser.evaluate("document.activeElement.id").equals("token"));
+        browser.enter(token);
+        return relay;
     }
 
     /** A file for figures or pictures. */

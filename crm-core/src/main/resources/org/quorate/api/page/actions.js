@@ -92,17 +92,13 @@ export function move(resource, to) {
 
 /**
  * @param {string} resource
- * @param {string[]} members those with a target role of their own, which would keep them stopped
+ * @param {'Start' | 'Stop'} verb
+ * @param {string[]} members those with a target role of their own, which would override that of the resource
  */
-export function start(resource, members) {
-  const edits = [{ edit: 'set-meta', resource, name: 'target-role', value: 'Started' },
+export function switchService(resource, verb, members) {
+  const edits = [{ edit: 'set-meta', resource, name: 'target-role', value: verb === 'Start' ? 'Started' : 'Stopped' },
     ...members.map(member => ({ edit: 'unset-meta', resource: member, name: 'target-role' }))];
-  propose(`Start ${resource}`, { edits }, [['edit', { edits, message: `Start ${resource}` }]]);
-}
-
-/** @param {string} resource */
-export function stop(resource) {
-  proposeEdit(`Stop ${resource}`, { edit: 'set-meta', resource, name: 'target-role', value: 'Stopped' });
+  propose(`${verb} ${resource}`, { edits }, [['edit', { edits, message: `${verb} ${resource}` }]]);
 }
 
 /** @param {string} resource */

@@ -1,5 +1,5 @@
 // One service in a dialog: its parts, why it is where it is, and what can be done to it.
-import { cleanUp, maintain, move, restart, start, stop } from './actions.js';
+import { cleanUp, maintain, move, restart, switchService } from './actions.js';
 import { call, trouble } from './api.js';
 import { configured } from './asked.js';
 import { open } from './dialog.js';
@@ -44,13 +44,13 @@ function offers({ id, members, nodes, top }, definitions) {
   const isInMaintenance = members.some(member => member.maintenance);
   const others = (status.nodes || []).filter(each => condition(each).word === 'online' && each.kind === 'node' && !nodes.includes(each.node));
   const inner = [top.member, ...members.map(member => member.primitive)];
-  const stoppedAlone = definitions.filter(each => (each.meta || []).some(set => 'target-role' in set.values))
+  const withOwnRole = definitions.filter(each => (each.meta || []).some(set => 'target-role' in set.values))
     .map(each => each.primitive || each.group || '').filter(each => each !== id && inner.includes(each));
   return html('div.buttons',
-    members.some(isTurnedOff) && button('button.primary', 'start', () => start(id, stoppedAlone), 'Start'),
+    members.some(isTurnedOff) && button('button.primary', 'start', () => switchService(id, 'Start', withOwnRole), 'Start'),
     ...(runs ? others : []).map(({ node }) => button('button', `move ${node}`, () => move(id, node), `Move to ${node}`)),
     runs && button('button', 'restart', () => restart(id), 'Restart'),
-    !members.every(isTurnedOff) && button('button', 'stop', () => stop(id), 'Stop'),
+    !members.every(isTurnedOff) && button('button', 'stop', () => switchService(id, 'Stop', withOwnRole), 'Stop'),
     button('button', 'cleanup', () => cleanUp(id), 'Clean up'),
     button('button', 'maintain', () => maintain(id, !isInMaintenance), isInMaintenance ? 'End maintenance' : 'Maintenance'),
     runs && mayDrill && button('button', 'drill', () => drill('service', id), 'Drill'));
