@@ -80,6 +80,17 @@ class EvidenceTest {
     }
 
     @Test
+    void aPartShowsOnlyItsLastLinesUnlessItFails() throws IOException {
+        type("echo 'a | A holds. | small | --a | | 1' >config/release.txt; sed -i '2i echo early' verify; "
+                + COMMIT + "; bin/release");
+        assertThat(page()).contains("7 seeds").doesNotContain("early");
+
+        type("touch ../fails--a; bin/release a");
+
+        assertThat(page()).contains("early");
+    }
+
+    @Test
     void refusesAnUnknownPartAndCodeThatIsNotCommitted() throws IOException {
         assertThat(type("bin/release c; touch edit; bin/release")).contains("has no part 'c'",
                 "committed code");
