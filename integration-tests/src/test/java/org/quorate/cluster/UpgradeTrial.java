@@ -3,6 +3,7 @@ package org.quorate.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
@@ -15,9 +16,9 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
 
 /**
- * {@code ./verify --upgrade}: upgrades a cluster node by node as docs/operate/upgrade.md describes, and uses
- * it with mixed versions. It takes one node back, if that version can read the log, and then turns graces on
- * if they are off. It is not part of the normal build, because it needs a build of the earlier version.
+ * Upgrades a cluster node by node as docs/operate/upgrade.md describes, and uses it with mixed versions. It
+ * takes one node back, if that version can read the log, and then turns graces on if they are off. It needs
+ * a build of the earlier version: {@code ./verify} makes the last release, and {@code --upgrade} each.
  */
 class UpgradeTrial {
 
@@ -30,6 +31,18 @@ class UpgradeTrial {
     private void install(Path distribution) throws IOException, InterruptedException {
         var copying = new ProcessBuilder("cp", "-a", distribution + "/.", home + "/").inheritIO().start();
         assertThat(copying.waitFor()).isZero();
+    }
+
+    @Test
+    void everyPageAndExampleOfTheEarlierVersionIsStillAtItsPath() throws IOException {
+        try (var files = Files.walk(EARLIER)) {
+            assertThat(files.map(EARLIER::relativize)
+                    .filter(file -> file.startsWith("docs") || file.startsWith("config-examples"))
+                    // The notes for contributors of 0.1.0 were gone in 0.1.1.
+                    .filter(file -> !file.startsWith("docs/decisions")))
+                    .isNotEmpty().filteredOn(file -> !Files.exists(ClusterUnderTest.HOME.resolve(file)))
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ShellcheckTest {
 
     private static final String SCRIPTS = "verify bin/test-all bin/package bin/release bin/site "
-            + "packaging/*.sh "
+            + "bin/build-earlier packaging/*.sh "
             + "packaging/src/package/package-hook packaging/src/dist/bin/link-pacemaker-commands "
             + "packaging/src/dist/lib/*.sh packaging/src/dist/lib/pcs "
             + "integration-tests/src/test/resources/org/quorate/clients/*.sh"
