@@ -1,7 +1,6 @@
 package org.quorate.daemon;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.quorate.api.control.DecisionView;
@@ -21,7 +20,7 @@ final class DecisionCache {
     private static final int SHARE = 20;
 
     private final LongSupplier nanoTime;
-    private Found last = new Found(new DecisionView(-1, 0, new TreeMap<>(), List.of()), 0, 0, 0);
+    private Found last = new Found(DecisionView.idle(-1, new TreeMap<>()), 0, 0, 0);
 
     private record Found(DecisionView decision, long transition, long at, long goodFor) {
 

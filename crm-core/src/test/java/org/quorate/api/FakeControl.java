@@ -82,7 +82,7 @@ public final class FakeControl implements ClusterControl {
     private long revision = 1;
     private boolean agrees = true;
     private Duration lease = Duration.ofMillis(200);
-    private DecisionView decision = new DecisionView(Long.MAX_VALUE, 0, new TreeMap<>(), List.of());
+    private DecisionView decision = DecisionView.idle(Long.MAX_VALUE, new TreeMap<>());
 
     public FakeControl() {
         for (var node : List.of(N1, N2)) {

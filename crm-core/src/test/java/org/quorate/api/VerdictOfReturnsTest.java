@@ -7,9 +7,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.control.DecisionViews;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
+import org.quorate.decision.Scheduler;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 import org.quorate.status.Assessment;
@@ -67,5 +69,35 @@ class VerdictOfReturnsTest {
         control.change(_ -> story.state());
 
         assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
+    }
+
+    private Assessment verdictOn(Story story) {
+        control.change(_ -> story.state());
+        control.decide(DecisionViews.of(story.state(), Scheduler.schedule(story.state(), Story.NOON)));
+        return Assessment.of(status());
+    }
+
+    @Test
+    void whatAProbeHasFoundIsNotHealthyUntilItsMonitorHasRun() {
+        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
+
+        assertThat(verdictOn(story)).isEqualTo(new Assessment(Level.DEGRADED, List.of("db is degraded")));
+
+        story.adopt(Story.fresh(Story.monitor("n1", 1, "db")));
+        assertThat(verdictOn(story).level()).isEqualTo(Level.DEGRADED);
+        story.ended(1, 0);
+        control.change(_ -> story.state());
+        assertThat(Assessment.of(status()).problems()).as("with a decision from before").isEmpty();
+        story.crm("primitive db ocf:quorate:Dummy op monitor interval=10s op monitor interval=20s");
+        assertThat(verdictOn(story).problems()).as("beside a monitor that runs").isEmpty();
+    }
+
+    @Test
+    void aResourceWithoutAMonitorIsHealthyOnItsProbe() {
+        var story = Story.withGraces(2)
+                .crm("primitive db ocf:quorate:Dummy op monitor interval=10s enabled=false")
+                .ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
+
+        assertThat(verdictOn(story).level()).isEqualTo(Level.OK);
     }
 }

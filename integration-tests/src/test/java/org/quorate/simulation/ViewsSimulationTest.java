@@ -69,7 +69,7 @@ class ViewsSimulationTest {
 
         @Override
         public DecisionView decision(ClusterState decided) {
-            return new DecisionView(0, 0, new TreeMap<>(), List.of());
+            return DecisionView.idle(0, new TreeMap<>());
         }
 
         @Override

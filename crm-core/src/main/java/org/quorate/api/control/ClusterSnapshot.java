@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -79,8 +80,22 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
             state.resource(primitive).on(node).operations()
                     .forEach((key, last) -> warning(primitive, key, last)
                             .ifPresent(why -> found.add(new Warning(node, why))));
+            if (lacksItsMonitor(primitive, node)) {
+                found.add(
+                        new Warning(node, "its monitor has not run yet, so a failure would go unnoticed"));
+            }
         }
         return List.copyOf(found);
+    }
+
+    /**
+     * Whether only a probe vouches for the resource. A refresh or a daemon's restart ends the monitors, and a
+     * busy DC can be slow to order them again.
+     */
+    private boolean lacksItsMonitor(ResourceId id, NodeName node) {
+        return decision.monitors().contains(new DecisionView.Monitor(id, node)) && alone.isEmpty()
+                && isActive(id, node)
+                && state.resource(id).on(node).operations().keySet().equals(Set.of("monitor_0"));
     }
 
     private Optional<String> warning(ResourceId id, String key, OpRecord last) {

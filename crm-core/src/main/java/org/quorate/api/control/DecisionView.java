@@ -2,6 +2,7 @@ package org.quorate.api.control;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
@@ -18,14 +19,24 @@ import org.quorate.state.work.Reason;
  *     further action is needed
  * @param resources the decision for each primitive and group of the configuration
  * @param notes remarks about the whole cluster
+ * @param monitors the recurring monitors that have yet to give their first result
  */
 public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId, Judgement> resources,
-        List<Reason> notes) {
+        List<Reason> notes, Set<Monitor> monitors) {
 
     public DecisionView {
         resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
         notes = List.copyOf(notes);
+        monitors = Set.copyOf(monitors);
     }
+
+    /** A decision that wants no action. */
+    public static DecisionView idle(long basedOn, SortedMap<ResourceId, Judgement> resources) {
+        return new DecisionView(basedOn, 0, resources, List.of(), Set.of());
+    }
+
+    /** Any recurring monitor of a resource on a node. */
+    public record Monitor(ResourceId resource, NodeName node) {}
 
     /** Whether a failure with {@code on-fail=standby} keeps resources off the node. */
     public boolean isStandbyByFailure(NodeName node) {

@@ -6,9 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.quorate.api.control.DecisionView.Judgement;
 import org.quorate.api.control.DecisionView.NodeScore;
 import org.quorate.api.control.DecisionView.Part;
@@ -26,6 +28,7 @@ import org.quorate.model.Score;
 import org.quorate.model.text.Printable;
 import org.quorate.state.ClusterState;
 import org.quorate.state.work.Reason;
+import org.quorate.state.work.Work;
 
 /** Converts a decision to the API's types. A group is represented by its first member. */
 public final class DecisionViews {
@@ -56,7 +59,16 @@ public final class DecisionViews {
         // A cluster is not settled while a resource waits for a first check, although no action may be left.
         toCome += (int) decision.blocked().stream()
                 .filter(one -> one.reasons().stream().anyMatch(FirstChecks::isReason)).count();
-        return new DecisionView(state.position().index(), toCome, resources, standbysByFailure(decision));
+        return new DecisionView(state.position().index(), toCome, resources, standbysByFailure(decision),
+                monitors(decision));
+    }
+
+    private static Set<DecisionView.Monitor> monitors(Decision decision) {
+        return decision.transition().actions().stream()
+                .flatMap(action -> action.work() instanceof Work.Run run && run.isRecurring()
+                        ? Stream.of(new DecisionView.Monitor(run.resource(), run.node()))
+                        : Stream.empty())
+                .collect(Collectors.toSet());
     }
 
     private static List<Reason> standbysByFailure(Decision decision) {

@@ -44,7 +44,7 @@ public abstract class RoutesFixture {
         var wanted = List.of(new DecisionView.Place(FakeControl.N1, Role.STARTED));
         judged.put(new ResourceId("web"), new Judgement(wanted,
                 List.of(Reason.of(Reason.Kind.STICKINESS)), nodes, List.of()));
-        control.decide(new DecisionView(Long.MAX_VALUE, 0, judged, List.of()));
+        control.decide(DecisionView.idle(Long.MAX_VALUE, judged));
     }
 
     public Reply get(String target) {
