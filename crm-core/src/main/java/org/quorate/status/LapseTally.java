@@ -1,5 +1,6 @@
 package org.quorate.status;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,8 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Counts the looks in a row that have shown each sign of a lapse. It reads no clock, so neither a step of the
- * clock nor a pause of the daemon raises an alarm.
+ * Counts the looks in a row that have shown each sign of a lapse. Neither a step of the clock nor a pause
+ * of the daemon raises an alarm by itself, but the looks that it skips count as out of touch.
  *
  * @param due the highest index that a member had applied at the last look but one
  * @param newest the same at the last look
@@ -18,9 +19,10 @@ import java.util.TreeMap;
  * @param outOfTouch the looks in a row at which the node was out of touch in any way. One trouble can follow
  *     another before either has lasted
  * @param back the last such time that has ended
+ * @param lookedAt the time of the last look
  */
 public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held, Seen outOfTouch,
-        Return back) {
+        Return back, Instant lookedAt) {
 
     /** A node offers its results again within 5 s. */
     private static final int CATCHING_UP_LOOKS = 7;
@@ -60,7 +62,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      */
     public static LapseTally startedAt(Instant now) {
         return new LapseTally(Map.of(), -1, -1, new Seen(CATCHING_UP_LOOKS, now),
-                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0));
+                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0), now);
     }
 
     /** To be called once in {@link Look#INTERVAL}. */
@@ -70,11 +72,12 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
         for (var sign : look.signs(newest)) {
             next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
         }
-        var out = look.isInTouch() ? now : (outOfTouch.looks() == 0 ? now : outOfTouch).again();
+        var before = outOfTouchUntil(look);
+        var out = look.isInTouch() ? now : (before.looks() == 0 ? now : before).again();
         var returned = lastReturn(look).aLookLater();
-        var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned);
+        var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned, look.at());
         return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
-                ? new LapseTally(next, newest, look.newest(), now, out, returned)
+                ? new LapseTally(next, newest, look.newest(), now, out, returned, look.at())
                 : tally;
     }
 
@@ -109,7 +112,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
 
     /** Present if troubles that have followed each other have lasted together. */
     private Optional<Instant> troubledSince(Look look) {
-        if (outOfTouch.looks() >= Look.PASSING_LOOKS && !look.isInTouch()) {
+        if (outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch()) {
             return Optional.of(outOfTouch.since());
         }
         for (var sign : shown(look)) {
@@ -124,7 +127,14 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
 
     /** The status is also asked for between two counted looks, so the return may not be counted yet. */
     private Return lastReturn(Look look) {
-        return outOfTouch.looks() > 0 && look.isInTouch() ? new Return(outOfTouch.looks(), 0) : back;
+        long away = outOfTouchUntil(look).looks();
+        return away > 0 && look.isInTouch() ? new Return(away, 0) : back;
+    }
+
+    /** A daemon that has stood still cannot know what the looks that it has missed would have shown. */
+    private Seen outOfTouchUntil(Look look) {
+        long missed = Math.max(0, Duration.between(lookedAt, look.at()).dividedBy(Look.INTERVAL) - 1);
+        return new Seen(outOfTouch.looks() + missed, outOfTouch.since());
     }
 
     private List<Look.Sign> shown(Look look) {

@@ -65,7 +65,7 @@ class LapsesTest {
     private Look look() {
         return new Look(N1, control.state(), control.view().quorum().isQuorate(), hasDc,
                 new MembershipView(heard, hears, Duration.ZERO, true, control.logWaited),
-                new Reach(links, applied, incarnations), Instant.EPOCH);
+                new Reach(links, applied, incarnations), now);
     }
 
     /** As a shell gets it. */
@@ -238,6 +238,20 @@ class LapsesTest {
 
         assertThat(after(4)).isEqualTo(
                 new Assessment(Level.DEGRADED, List.of("link 0 from n1 to n2 (10.0.0.2:7481) has failed")));
+    }
+
+    @Test
+    void aDaemonThatHasStoodStillCannotKnowSinceWhenThereIsNoDc() {
+        now = now.plusSeconds(5);
+        assertThat(after(0).level()).isEqualTo(Level.OK);
+
+        hasDc = false;
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        hasDc = true;
+        assertThat(after(1).level()).isEqualTo(Level.OK);
+        assertThat(alerts).isEmpty();
     }
 
     @Test
