@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@code bin/test-all} with a stand-in for Maven. */
+/** Runs {@code bin/test-all} with stand-ins for Maven and the other builds. */
 class TestAllScriptTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(50);
@@ -36,6 +36,17 @@ class TestAllScriptTest {
         assertThat(root.resolve("said")).content().contains(says);
     }
 
+    @ParameterizedTest
+    @CsvSource({"bin/package, the packages", "bin/build-earlier, the last release"})
+    void itFailsIfWhatTheTestsInstallCannotBeBuilt(String file, String says)
+            throws IOException, InterruptedException {
+        install("true", "true");
+        script(file, "false");
+
+        assertThat(start("said").waitFor()).isOne();
+        assertThat(root.resolve("said")).content().contains("FAILED: " + says);
+    }
+
     @Test
     void aSecondRunIsRefusedAndASignalEndsTheBackgroundBuild() throws IOException, InterruptedException {
         install("true", ": >begun; sleep 110; true");
@@ -56,13 +67,18 @@ class TestAllScriptTest {
             Files.createDirectories(root.resolve(file).getParent());
             Files.copy(Path.of("..", file), root.resolve(file));
         }
-        Files.writeString(root.resolve("bin/mvnw"), """
-                #!/bin/sh
+        script("bin/package", "true");
+        script("bin/build-earlier", "true");
+        script("bin/mvnw", """
                 case $* in
                 *' verify '*) %s ;;
                 *-Dtest=*) %s ;;
                 esac
-                """.formatted(foreground, background)).toFile().setExecutable(true);
+                """.formatted(foreground, background));
+    }
+
+    private void script(String file, String text) throws IOException {
+        Files.writeString(root.resolve(file), "#!/bin/sh\n" + text).toFile().setExecutable(true);
     }
 
     private Process start(String output) throws IOException {
