@@ -178,6 +178,13 @@ public final class FakeControl implements ClusterControl {
     }
 
     Touch inTouch = Touch.NONE;
+    public Optional<Instant> now = Optional.empty();
+
+    @Override
+    public Instant at() {
+        return now.orElseGet(ClusterControl.super::at);
+    }
+
     public Duration logWaited = Duration.ZERO;
     public Optional<String> logFault = Optional.empty();
 

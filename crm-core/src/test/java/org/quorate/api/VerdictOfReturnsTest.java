@@ -6,7 +6,10 @@ import static org.quorate.api.FakeControl.N2;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.control.DecisionViews;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.JsonAt;
@@ -90,6 +93,21 @@ class VerdictOfReturnsTest {
         assertThat(Assessment.of(status()).problems()).as("with a decision from before").isEmpty();
         story.crm("primitive db ocf:quorate:Dummy op monitor interval=10s op monitor interval=20s");
         assertThat(verdictOn(story).problems()).as("beside a monitor that runs").isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s, 29, OK", "0s, 31, DEGRADED", "60s, 89, OK", "60s, 91, DEGRADED"})
+    void aStartVouchesOnlyAsLongAsAMonitorWouldNeedToNoticeAFailure(String delay, int seconds, Level level) {
+        var story = Story.withGraces(2)
+                .crm("primitive db ocf:quorate:Dummy op monitor interval=10s timeout=20s start-delay="
+                        + delay)
+                .ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
+                .ran(Story.start("n1", 1, "db"), 0);
+        verdictOn(story);
+
+        control.now = Optional.of(Story.NOON.plusSeconds(seconds));
+
+        assertThat(Assessment.of(status()).level()).isEqualTo(level);
     }
 
     @Test

@@ -1,10 +1,10 @@
 package org.quorate.api.control;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -89,13 +89,17 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
     }
 
     /**
-     * Whether only a probe vouches for the resource. A refresh or a daemon's restart ends the monitors, and a
-     * busy DC can be slow to order them again.
+     * Whether nothing vouches for the resource, because its monitor is wanted and has given no result. A busy
+     * DC can be slow to order it. Meanwhile an action such as a start vouches for as long as that monitor
+     * would need to notice a failure. A probe does not: it follows a time without any monitor.
      */
     private boolean lacksItsMonitor(ResourceId id, NodeName node) {
-        return decision.monitors().contains(new DecisionView.Monitor(id, node)) && alone.isEmpty()
-                && isActive(id, node)
-                && state.resource(id).on(node).operations().keySet().equals(Set.of("monitor_0"));
+        var notice = decision.monitors().get(new DecisionView.Monitor(id, node));
+        return notice != null && alone.isEmpty() && isActive(id, node)
+                && state.resource(id).on(node).operations().entrySet().stream()
+                        .filter(last -> !last.getKey().equals("monitor_0"))
+                        .allMatch(last -> last.getKey().endsWith("_0")
+                                && Duration.between(last.getValue().at(), at).compareTo(notice) > 0);
     }
 
     private Optional<String> warning(ResourceId id, String key, OpRecord last) {

@@ -1,8 +1,9 @@
 package org.quorate.api.control;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
@@ -19,20 +20,21 @@ import org.quorate.state.work.Reason;
  *     further action is needed
  * @param resources the decision for each primitive and group of the configuration
  * @param notes remarks about the whole cluster
- * @param monitors the recurring monitors that have yet to give their first result
+ * @param monitors the recurring monitors that have yet to give their first result, each with the longest
+ *     time that it needs to notice a failure
  */
 public record DecisionView(long basedOn, int actionsToCome, SortedMap<ResourceId, Judgement> resources,
-        List<Reason> notes, Set<Monitor> monitors) {
+        List<Reason> notes, Map<Monitor, Duration> monitors) {
 
     public DecisionView {
         resources = Collections.unmodifiableSortedMap(new TreeMap<>(resources));
         notes = List.copyOf(notes);
-        monitors = Set.copyOf(monitors);
+        monitors = Map.copyOf(monitors);
     }
 
     /** A decision that wants no action. */
     public static DecisionView idle(long basedOn, SortedMap<ResourceId, Judgement> resources) {
-        return new DecisionView(basedOn, 0, resources, List.of(), Set.of());
+        return new DecisionView(basedOn, 0, resources, List.of(), Map.of());
     }
 
     /** Any recurring monitor of a resource on a node. */

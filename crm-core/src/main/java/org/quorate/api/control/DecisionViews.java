@@ -1,16 +1,16 @@
 package org.quorate.api.control;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.quorate.api.control.DecisionView.Judgement;
 import org.quorate.api.control.DecisionView.NodeScore;
 import org.quorate.api.control.DecisionView.Part;
@@ -26,6 +26,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.text.Printable;
+import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.work.Reason;
 import org.quorate.state.work.Work;
@@ -60,15 +61,23 @@ public final class DecisionViews {
         toCome += (int) decision.blocked().stream()
                 .filter(one -> one.reasons().stream().anyMatch(FirstChecks::isReason)).count();
         return new DecisionView(state.position().index(), toCome, resources, standbysByFailure(decision),
-                monitors(decision));
+                monitors(state, decision));
     }
 
-    private static Set<DecisionView.Monitor> monitors(Decision decision) {
-        return decision.transition().actions().stream()
-                .flatMap(action -> action.work() instanceof Work.Run run && run.isRecurring()
-                        ? Stream.of(new DecisionView.Monitor(run.resource(), run.node()))
-                        : Stream.empty())
-                .collect(Collectors.toSet());
+    private static Map<DecisionView.Monitor, Duration> monitors(ClusterState state, Decision decision) {
+        var attributes = new EffectiveAttributes(state.configuration(), decision.transition().computedAt());
+        var monitors = new HashMap<DecisionView.Monitor, Duration>();
+        for (var action : decision.transition().actions()) {
+            if (action.work() instanceof Work.Run run && run.isRecurring()) {
+                var delay = state.configuration().primitive(run.resource())
+                        .map(primitive -> attributes.times(primitive, run.key()).delay())
+                        .orElse(Duration.ZERO);
+                monitors.merge(new DecisionView.Monitor(run.resource(), run.node()),
+                        delay.plus(run.interval()).plus(run.timeout()),
+                        BinaryOperator.minBy(Duration::compareTo));
+            }
+        }
+        return monitors;
     }
 
     private static List<Reason> standbysByFailure(Decision decision) {
