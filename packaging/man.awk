@@ -28,8 +28,10 @@ function verbatim(wanted) {
 function row(line,    cells, count, i, text) {
     count = split(line, cells, /[[:space:]]*\|[[:space:]]*/)
     if (count < 4) return
-    text = (second == "default" && cells[3] != "" ? "default " : "") cells[3]
-    for (i = 4; i < count; i++) text = text (text == "" || cells[i] == "" ? "" : "; ") cells[i]
+    # A row becomes a paragraph. Where it has several cells, each needs the name of its column.
+    for (i = 3; i < count; i++) {
+        if (cells[i] != "") text = text (text == "" ? "" : "; ") (count > 4 && header[i] != "" ? header[i] ": " : "") cells[i]
+    }
     if (cells[2] == "" && text == "") return
     print ".TP"
     say(inline(cells[2]))
@@ -69,8 +71,7 @@ NR == 1 {
 /^### / { print ".SS \"" inline(substr($0, 5)) "\""; next }
 /^## / { print ".SH \"" toupper(substr($0, 4)) "\""; next }
 /^\|[-|: ]*-[-|: ]*$/ { # the previous line was a table's header
-    split(held, cells, /[[:space:]]*\|[[:space:]]*/)
-    second = cells[3]
+    split(held, header, /[[:space:]]*\|[[:space:]]*/)
     held = ""
     next
 }
