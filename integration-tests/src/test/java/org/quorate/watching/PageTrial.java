@@ -238,6 +238,24 @@ class PageTrial {
     }
 
     @Test
+    void theLinkToAnotherNodeOpensItsPageWithoutANewLogin() throws IOException {
+        try (var _ = logIn(test.node("n1"), token);
+                var second = WatchedCluster.relay(test, test.node("n2"))) {
+            await("#who", "alice (operate) on n1");
+            test.node("n1").kill9();
+            await("#stale", "Open the page of n2");
+
+            // The browser reaches the lab only through relays.
+            browser.evaluate("document.querySelector('#stale a').host = '" + second.address() + "'");
+            browser.evaluate("document.querySelector('#stale a').click()");
+
+            await("#who", "alice (operate) on n2");
+            await("#verdict", "n1 is offline");
+            assertThat(browser.evaluate("location.href")).doesNotContain(token);
+        }
+    }
+
+    @Test
     void aWrongTokenAndAnotherSiteGetNothing() throws IOException {
         try (var _ = logIn(test.node("n1"), "qt_wrong")) {
             await("#refused", "wrong");

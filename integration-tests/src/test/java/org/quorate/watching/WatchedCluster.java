@@ -68,12 +68,17 @@ record WatchedCluster(ClusterUnderTest test, PowerSwitch power) implements AutoC
     /** Opens the node's page through a relay, and types the token. */
     static Relay logIn(ClusterUnderTest test, Browser browser, LabNode node, String token)
             throws IOException {
-        var relay = ((NamespaceLab) test.lab()).relay(node.address(), API);
+        var relay = relay(test, node);
         browser.open("https://" + relay.address() + "/");
         test.await("the login has the focus", ClusterUnderTest.RECOVERY,
                 () -> browser.evaluate("document.activeElement.id").equals("token"));
         browser.enter(token);
         return relay;
+    }
+
+    /** Lets a browser reach the node's page. */
+    static Relay relay(ClusterUnderTest test, LabNode node) throws IOException {
+        return ((NamespaceLab) test.lab()).relay(node.address(), API);
     }
 
     /** A file for figures or pictures. */
