@@ -68,14 +68,16 @@ copy_tree "$root/crm-core/src/main/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
 copy_tree "$root/docs" "$new/docs"
 # Version 0.2.0 had these pages directly in docs, and its messages and examples name them there.
-for page in access agents api architecture backup checks choosing coming-from comparison contributing differences failures \
-    faults fencing glossary install limits measurements monitoring moving rehearsing replication security simulation timing \
+for page in access agents api architecture backup checks choosing coming-from contributing differences failures \
+    faults fencing glossary install limits monitoring moving rehearsing replication security simulation timing \
     trouble upgrade; do
     for folder in start operate reference; do
         [ ! -e "$new/docs/$folder/$page.md" ] || ln -s "$folder/$page.md" "$new/docs"
     done
     [ -e "$new/docs/$page.md" ] || ln -s "design/$page.md" "$new/docs"
 done
+ln -s reference/evidence.md "$new/docs/comparison.md"
+ln -s reference/evidence.md "$new/docs/measurements.md"
 cp -p "$root/README.md" "$new"
 for page in "$root"/docs/man/*.md "$root"/docs/man/agents/*.md; do
     name=$(sed -n '1s/^# \([^(]*\)(\([0-9]\)).*/\1.\2/p' "$page")

@@ -49,7 +49,7 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
 
     /**
      * The shortest failure detection that kept a cluster stable on a busy machine without real-time priority
-     * for heartbeats. See docs/reference/measurements.md.
+     * for heartbeats. See docs/reference/method.md.
      */
     public static final Duration CALM_WITHOUT_PRIORITY = Duration.ofSeconds(2);
 

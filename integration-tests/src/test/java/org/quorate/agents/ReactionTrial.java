@@ -17,7 +17,7 @@ import org.quorate.crmsh.lab.LabNode;
 
 /**
  * Measures how soon the agent of a killed nginx is called, and how long it takes
- * (docs/reference/measurements.md). An alert agent records the end and duration of each operation.
+ * (docs/reference/method.md). An alert agent records the end and duration of each operation.
  */
 class ReactionTrial {
 

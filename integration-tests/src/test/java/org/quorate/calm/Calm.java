@@ -52,7 +52,7 @@ final class Calm implements AutoCloseable {
 
     /**
      * @param detection the failure detection. Empty selects the default, or a longer one if this machine
-     *     refuses real-time priority (docs/reference/measurements.md)
+     *     refuses real-time priority (docs/reference/method.md)
      */
     static Calm start(String detection) throws IOException {
         var test = ClusterUnderTest.setUp(List.of("n1", "n2", "n3"), List.of());

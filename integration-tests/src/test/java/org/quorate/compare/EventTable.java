@@ -89,7 +89,7 @@ final class EventTable {
                 .map(Row::title).toList();
     }
 
-    /** Writes the whole table, and README's excerpt, for {@code bin/paste-figures}. */
+    /** Writes the whole table, and README's excerpt, for {@code bin/release}. */
     synchronized void writeTo(Path folder) throws IOException {
         var lines = new ArrayList<>(List.of(HEAD));
         rows.values().forEach(row -> lines.add(row.line()));
@@ -101,7 +101,7 @@ final class EventTable {
         Function<EventOutcome, String> silence = outcome -> Optional.ofNullable(outcome.silence())
                 .map(EventOutcome::seconds).orElse("not measured");
         return List.of(
-                "| default settings, Debian's agents, two cores ([tables](docs/reference/comparison.md))"
+                "| default settings, Debian's agents, two cores ([tables](docs/reference/evidence.md))"
                         + " | Quorate | Pacemaker |",
                 "|---|---|---|",
                 headline("outage of an address and nginx when their node dies",

@@ -31,7 +31,7 @@ class EventsTrial {
                 .filter(lane -> !lane.events().isEmpty()).toList()).toList();
         var lanes = rounds.stream().flatMap(List::stream).toList();
         assertThat(lanes)
-                .withFailMessage("no event has the words '%s'; docs/reference/comparison.md lists them",
+                .withFailMessage("no event has the words '%s'; docs/reference/evidence.md lists them",
                         words)
                 .isNotEmpty();
         var folder = Files.createDirectories(RESULTS.resolve("events"));
@@ -51,7 +51,6 @@ class EventsTrial {
 
         if (asked.isBlank()) {
             table.writeTo(RESULTS);
-            ProgressPrinter.say("\nbin/paste-figures copies the tables into the documents.");
         }
         assertThat(table.missed()).as("events whose goal is missed").isEmpty();
     }

@@ -33,6 +33,7 @@ class EvidenceTest {
                 #!/bin/sh
                 echo "$1" >>../calls && echo "## 7 seeds in $PWD/target"
                 [ ! -e "../killed$1" ] || kill -9 $PPID
+                [ ! -e "../meanwhile$1" ] || sh "../meanwhile$1"
                 [ ! -e "../fails$1" ] && sleep 0.05 && echo '| lost | 9 s |' >target/b.md
                 END
                 chmod +x verify
@@ -58,7 +59,7 @@ class EvidenceTest {
 
         assertThat(folder.resolve("calls")).hasContent("--a\n--b\n--b");
         assertThat(page()).contains("2 of 2 parts have passed. All results are of one commit.",
-                "## a\n\n    ## 7 seeds in target\n\n## b\n\n| lost | 9 s |\n");
+                ", alone.\n\n    ## 7 seeds in target\n\n## b\n", ", alone.\n\n| lost | 9 s |\n");
     }
 
     @Test
@@ -88,6 +89,31 @@ class EvidenceTest {
         type("touch ../fails--a; bin/release a");
 
         assertThat(page()).contains("early");
+    }
+
+    @Test
+    void runsInTwoWorktreesShareThePartsAndThePage() throws IOException {
+        type("git worktree add -q --detach ../second");
+        type("echo 'cd ../second && bin/release >../said' >../meanwhile--a; bin/release");
+
+        assertThat(folder.resolve("calls")).hasContent("--a\n--b");
+        assertThat(folder.resolve("said")).content().contains("a is left to the run in another worktree");
+        assertThat(page()).contains("2 of 2 parts", "beside: a.", "beside: b.").doesNotContain("alone");
+    }
+
+    @Test
+    void readmeGetsTheHeadlinesOnlyFromThePartThatHasWrittenThem() throws IOException {
+        type("""
+                printf '%s\\n' top '<!-- compare: headlines -->' '' '| old |' '' '<!-- end -->' end >README.md
+                mkdir -p target/compare && echo '| stale |' >target/compare/headlines.md
+                echo "sleep 0.05; echo '| new |' >target/compare/headlines.md" >../meanwhile--b
+                bin/release a""");
+        assertThat(folder.resolve("repository/README.md")).content().contains("| old |");
+
+        type("bin/release b");
+
+        assertThat(folder.resolve("repository/README.md"))
+                .hasContent("top\n<!-- compare: headlines -->\n\n| new |\n\n<!-- end -->\nend");
     }
 
     @Test

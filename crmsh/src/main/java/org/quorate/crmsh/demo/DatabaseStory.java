@@ -50,7 +50,7 @@ final class DatabaseStory {
         });
     }
 
-    /** Measures the figures for docs/reference/measurements.md. */
+    /** Measures the figures for docs/reference/evidence.md. */
     static void measure(Display table, Path home, int runs) throws IOException {
         try (var lab = Lab.open(MysqlDrbd.plan())) {
             play(lab, home, new SilentDisplay(), story -> story.measure(table, runs));

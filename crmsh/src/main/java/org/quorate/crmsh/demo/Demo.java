@@ -39,7 +39,7 @@ public final class Demo {
 
               --plain          plain lines, no pauses, no prompt; the default without a terminal
               --no-prompt      exit instead of opening the prompt
-              --measure [RUNS] take the numbers of docs/reference/measurements.md instead (20 runs of each;
+              --measure [RUNS] take the figures of docs/reference/evidence.md instead (20 runs of each;
                                10 of mysql)
             """;
 

@@ -9,7 +9,7 @@ import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabPlan;
 
-/** Measures the figures for docs/reference/measurements.md, and prints each as soon as it is known. */
+/** Measures the figures for docs/reference/evidence.md, and prints each as soon as it is known. */
 final class Measurement {
 
     private Measurement() {}

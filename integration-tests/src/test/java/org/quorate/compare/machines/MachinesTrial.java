@@ -43,7 +43,7 @@ class MachinesTrial {
     void losesNoRowAndEndsNoLivingMachine() throws IOException {
         assertThat(Stream.of(Protection.values()).flatMap(protection -> Stream.of(Product.values())
                 .flatMap(product -> chosen(product, protection).stream())))
-                .withFailMessage("no row has the words '%s'; see docs/reference/comparison.md", choices)
+                .withFailMessage("no row has the words '%s'; see docs/reference/evidence.md", choices)
                 .isNotEmpty();
         Files.createDirectories(FOLDER);
         Files.deleteIfExists(REPORT);
