@@ -14,5 +14,5 @@ if "$1/bin/link-pacemaker-commands"; then
     exit 1
 fi
 cd /usr/sbin
-rm -rf attrd_updater cibadmin crm_* crmadmin pacemakerd stonith_admin corosync* /usr/lib/pacemaker/pacemaker-* /etc/corosync
+rm -rf attrd_updater cibadmin cibsecret crm_* crmadmin pacemakerd stonith_admin corosync* /usr/lib/pacemaker/pacemaker-* /etc/corosync
 "$1/bin/link-pacemaker-commands"
