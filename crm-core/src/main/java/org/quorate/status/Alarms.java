@@ -56,6 +56,11 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
                 raised.add(name);
             }
         });
+        if (tellsOfResources(status) && mayBeBlockedAgain(status.transition())) {
+            seen.keySet().stream().filter(name -> !name.equals(QUORUM))
+                    .forEach(name -> since.put(name, seen.getOrDefault(name, now)));
+            told.stream().filter(name -> !name.equals(QUORUM)).forEach(raised::add);
+        }
         if (told.contains(QUORUM) && !status.quorum().isQuorate()) {
             raised.add(QUORUM);
         }
@@ -65,6 +70,15 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
                         ? "quorum is back"
                         : "no longer blocked")));
         return new Step(new Alarms(since, raised, hadQuorum || status.quorum().isQuorate()), events);
+    }
+
+    /**
+     * The plan of each new attempt to fence blocks nothing, because it assumes success. So a block has ended
+     * only if no fencing is under way, and no decision is due.
+     */
+    private static boolean mayBeBlockedAgain(TransitionStatus transition) {
+        return !transition.isSettled() && (transition.pending().isEmpty() || transition.failed() > 0
+                || transition.pending().stream().anyMatch(action -> !action.target().isEmpty()));
     }
 
     private static SortedMap<String, String> troubles(ClusterStatus status) {

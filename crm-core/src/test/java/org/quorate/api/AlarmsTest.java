@@ -2,11 +2,20 @@ package org.quorate.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.api.control.DecisionViews;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.decision.Scheduler;
+import org.quorate.decision.Settling;
+import org.quorate.state.Command;
+import org.quorate.state.OpRecord;
+import org.quorate.state.Story;
+import org.quorate.state.work.Work;
 import org.quorate.status.Alarms;
 
 class AlarmsTest {
@@ -32,6 +41,52 @@ class AlarmsTest {
         control.regainQuorum();
         assertThat(at(10)).containsExactly("quorum 0");
         assertThat(at(11)).isEmpty();
+    }
+
+    /** Lets the DC decide at that second, and looks at the status before and after the plan is adopted. */
+    private List<String> decide(Story story, int second) {
+        var now = Story.NOON.plusSeconds(second);
+        var decision = Scheduler.schedule(story.state(), now);
+        control.change(_ -> story.state());
+        control.decide(DecisionViews.of(story.state(), decision));
+        var events = new ArrayList<>(at(second));
+        story.apply(new Command.AdoptTransition(decision.transition(), now));
+        control.change(_ -> story.state());
+        control.decide(DecisionViews.of(story.state(), Scheduler.schedule(story.state(), now)));
+        events.addAll(at(second));
+        return events;
+    }
+
+    private List<String> endFencing(Story story, int second, int exit) {
+        var fence = story.state().progress().transition().actions().getFirst();
+        assertThat(fence.work()).isInstanceOf(Work.Fence.class);
+        var now = Story.NOON.plusSeconds(second);
+        var result = Story.result(fence, exit);
+        story.apply(new Command.ActionResult(fence.id(), result.node(), result.incarnation(),
+                new OpRecord(fence.id(), exit, OpRecord.Status.DONE, now, Duration.ZERO, "", ""), now));
+        control.change(_ -> story.state());
+        var events = new ArrayList<>(at(second));
+        events.addAll(decide(story, second));
+        return events;
+    }
+
+    @Test
+    void aResourceStaysBlockedWhileItsNodesFencingIsTriedAgainAndAgain() {
+        var story = Story.ofUpgraded(3).crm("property fencing-max-attempts=1",
+                "primitive power stonith:fence_lab params pcmk_host_list=n3",
+                "primitive db ocf:quorate:Dummy meta isolation=fence", "location there db 9: n3");
+        Settling.settle(story, run -> run.expected().number());
+        story.apply(Story.lost("n3", 1));
+        var events = new ArrayList<String>();
+
+        for (int second = 0; second < 40; second += 2) {
+            events.addAll(decide(story, second));
+            events.addAll(endFencing(story, second, 1));
+        }
+
+        assertThat(events).containsExactly("blocked 1");
+        assertThat(decide(story, 40)).isEmpty();
+        assertThat(endFencing(story, 40, 0)).containsExactly("blocked 0");
     }
 
     @Test

@@ -11,7 +11,7 @@ import org.quorate.state.Story;
 import org.quorate.state.work.Work;
 
 /** Executes transitions until the cluster is idle. */
-final class Settling {
+public final class Settling {
 
     private static final int MOST_TRANSITIONS = 10;
 
@@ -22,7 +22,7 @@ final class Settling {
      *
      * @param exits the exit code of each run
      */
-    static List<Work.Run> settle(Story story, ToIntFunction<Work.Run> exits) {
+    public static List<Work.Run> settle(Story story, ToIntFunction<Work.Run> exits) {
         var done = new ArrayList<Work.Run>();
         for (int round = 0; round < MOST_TRANSITIONS; round++) {
             var transition = Scheduler.schedule(story.state(), Story.NOON).transition();
