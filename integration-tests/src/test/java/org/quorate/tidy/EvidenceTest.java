@@ -73,6 +73,18 @@ class EvidenceTest {
     }
 
     @Test
+    void aFailedPartNamesItsFailedTestBesideItsFigures() throws IOException {
+        type("""
+                cat >../meanwhile--b <<'END'
+                sleep 0.05; echo '| won | 1 s |' >target/b.md
+                printf 'FAILED: ATrial#holds\\nwaited in vain\\n'; seq 20
+                END
+                touch ../fails--b; bin/release b""");
+
+        assertThat(page()).contains("| won | 1 s |\n\n    FAILED: ATrial#holds\n    waited in vain\n");
+    }
+
+    @Test
     void aNamedPartIsRepeatedAndANewVersionBeginsAnew() throws IOException {
         type("bin/release; bin/release b; sed -i s/1.0.0/1.0.1/ pom.xml; " + COMMIT + "; bin/release a");
 
