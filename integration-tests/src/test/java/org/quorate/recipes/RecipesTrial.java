@@ -87,6 +87,10 @@ class RecipesTrial {
         start(TwoMachines.MACHINES);
         site.httpd("start", "n1", "n2");
         importKeepalived("giving-up.conf");
+        // Each node is first told BACKUP, and stops its server. A slow one is checked before it is MASTER.
+        site.test.awaitView("the address is up", ClusterUnderTest.START,
+                now -> now.isSettled() && now.places().containsKey("web-notify"));
+        site.httpd("start", "n1");
         var client = site.test.lab().poll(TwoMachines.ADDRESS, 80);
         site.awaitAnswer(client, "n1");
 
