@@ -118,7 +118,12 @@ class PackagesTrial extends PackagedMachines {
         typePage("operate/upgrade.md", "The way back");
 
         assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
-        assertThat(poller.since(begun)).isNotEmpty().filteredOn(answer -> !answer.ok()).isEmpty();
+        var answers = poller.since(begun);
+        assertThat(answers).isNotEmpty();
+        assertThat(answers.stream().filter(answer -> !answer.ok()).count())
+                .as("failed requests, with %s", type(serving.name(),
+                        "quorate status; grep -E 'WARN|ERROR' /var/log/quorate/quorated.log | head -n 40"))
+                .isZero();
         assertThat(WebVip.serverPid(serving)).isEqualTo(server);
         assertThat(type(serving.name(), "cat /run/address-changes")).doesNotContain("10.77.0.100");
         ProgressPrinter.say("The longest time without an answer: "
