@@ -57,10 +57,11 @@ final class BareMachines implements AutoCloseable {
         return output.text();
     }
 
-    /** Repeats a line until it succeeds. */
+    /** Repeats a line until it succeeds. It gives up before {@link #LIMIT}, so a failure has the logs. */
     String eventually(String node, String line) throws IOException {
-        return must(node, "for _ in $(seq 150); do said=$(exec 2>&1; " + line
-                + ") && echo \"$said\" && exit; sleep 0.2; done; echo \"$said\"; exit 1");
+        return must(node, "end=$(($(date +%s) + 100)); for _ in $(seq 150); do said=$(exec 2>&1; " + line
+                + ") && echo \"$said\" && exit; [ $(date +%s) -lt $end ] || break; sleep 0.2; done; "
+                + "echo \"$said\"; exit 1");
     }
 
     @Override

@@ -28,7 +28,8 @@ class KeysTrial {
 
     private static final String SECRET = "crm configure primitive db ocf:quorate:Dummy && crm -w resource "
             + "secret db set fake geheim";
-    private static final String WHOLE = "crm cluster health >/run/health && ! grep keys: /run/health";
+    private static final String WHOLE = "{ crm cluster health >/run/health || ! cat /run/health; } "
+            + "&& ! grep keys: /run/health";
     private static final String STARTS = "grep -c 'start db on' /var/log/quorate/quorated.log";
     /** More than any of these makes. */
     private static final int MOST_STEPS = 60;
@@ -217,6 +218,8 @@ class KeysTrial {
     @Test
     void aPairChangesItsKeysAndAnAddressAndGoesOnAlone() throws IOException {
         lab.must("n1", "crm cluster init -y -n web && " + CALM + " && " + SECRET);
+        // A pair without a fence device is healthy only if its services may run twice.
+        lab.must("n1", "crm -w resource meta db set exclusivity at-least-one");
         lab.must("n2", lab.joinLine("n1"));
         lab.must("n1", "crm configure property two-node=true && ip address add 10.77.0.21/24 dev eth0");
 
