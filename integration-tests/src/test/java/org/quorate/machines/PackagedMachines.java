@@ -48,7 +48,8 @@ abstract class PackagedMachines {
     void boot(@TempDir Path disks) throws IOException, InterruptedException {
         for (var name : MACHINES) {
             var image = Files.createDirectories(disks.resolve(name)).resolve("root.img").toString();
-            assertThat(new ProcessBuilder("/sbin/mkfs.ext4", "-q", image, "1G").inheritIO().start().waitFor())
+            assertThat(new ProcessBuilder("/sbin/mkfs.ext4", "-q", image, "1G").inheritIO()
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor())
                     .isZero();
         }
         lab = Lab.open(
