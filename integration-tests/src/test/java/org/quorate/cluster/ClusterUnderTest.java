@@ -269,10 +269,16 @@ public final class ClusterUnderTest implements AutoCloseable {
                         .filter(dc -> !dc.isEmpty() && !dc.equals(active)).isPresent()));
     }
 
-    /** Runs a command that must succeed. */
+    /** Runs a command that must succeed. A failure shows each daemon's last log lines. */
     public Output crm(LabNode node, String... words) throws IOException {
-        var output = cluster.crm(node, words);
-        assertThat(output.exit()).as("crm %s: %s", String.join(" ", words), output.text()).isZero();
+        Output output;
+        try {
+            output = cluster.crm(node, words);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + logTail(), e);
+        }
+        assertThat(output.exit())
+                .as(() -> "crm " + String.join(" ", words) + ": " + output.text() + logTail()).isZero();
         return output;
     }
 
