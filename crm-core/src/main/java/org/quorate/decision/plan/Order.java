@@ -3,7 +3,6 @@ package org.quorate.decision.plan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import org.quorate.decision.actions.Draft;
@@ -54,7 +53,6 @@ final class Order {
         order.addClaims(new Drafts(all), fences);
         order.addCancels();
         order.addRemovals();
-        order.freeAwaitedReleases();
         return order.edges;
     }
 
@@ -208,40 +206,6 @@ final class Order {
                 }
             }
         }
-    }
-
-    /**
-     * A takeover in flight does not begin while its lost owner is back with the resource. So that node's
-     * stops and demotions must wait neither for it nor for anything that follows it.
-     */
-    private void freeAwaitedReleases() {
-        for (var draft : all) {
-            if (draft.isCarried() && draft.work() instanceof Run claim && !claim.isMigration()
-                    && Claims.isExclusiveClaim(situation.state(), claim)) {
-                OtherOwner.of(situation.state(), claim).stream()
-                        .filter(other -> !other.owner().isLost()
-                                && !other.owner().node().equals(claim.node()))
-                        .filter(other -> all.stream().noneMatch(end -> end.isCarried()
-                                && end.id().compareTo(draft.id()) < 0 && releases(end, other.owner().node())))
-                        .forEach(other -> free(draft, other.owner().node()));
-            }
-        }
-    }
-
-    private void free(Draft claim, NodeName owner) {
-        var waiting = new HashSet<>(List.of(claim));
-        for (int known = 0; known < waiting.size();) {
-            known = waiting.size();
-            edges.stream().filter(edge -> waiting.contains(edge.first()) && !releases(edge.then(), owner))
-                    .toList().forEach(edge -> waiting.add(edge.then()));
-        }
-        edges.removeIf(edge -> waiting.contains(edge.first()) && releases(edge.then(), owner)
-                && !edge.then().isCarried());
-    }
-
-    private static boolean releases(Draft draft, NodeName node) {
-        return draft.work() instanceof Run run && run.node().equals(node)
-                && run.bringsDown();
     }
 
     private void add(Draft first, Draft then, Strength strength) {

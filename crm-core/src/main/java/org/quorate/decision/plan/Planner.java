@@ -277,6 +277,7 @@ public final class Planner {
         edges.addAll(owed.edges());
         edges.addAll(notices.edges());
         edges.addAll(reclaims.edges());
+        edges = AwaitedReleases.freed(state, drafts, edges);
         if (!left.isEmpty()) {
             left.forEach(denial -> denied.add(new Denied(denial.claim().resource(), denial.reasons(), true)));
             drafts.removeAll(ClaimCheck.without(left, edges));

@@ -1,0 +1,74 @@
+package org.quorate.decision.plan;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.quorate.decision.actions.Draft;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.membership.NodeName;
+import org.quorate.state.ClusterState;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.OtherOwner;
+import org.quorate.state.work.Work.Run;
+
+/**
+ * A takeover in flight does not begin while its lost owner is back with the resource. So that node's stops
+ * and demotions, its releases, must wait neither for the takeover nor for anything that follows it. They keep
+ * their order among themselves.
+ */
+final class AwaitedReleases {
+
+    private AwaitedReleases() {}
+
+    /** @param edges all orderings of the plan; one that is added later could make a release wait again */
+    static List<Edge> freed(ClusterState state, List<Draft> all, List<Edge> edges) {
+        var freed = edges;
+        for (var draft : all) {
+            if (draft.isCarried() && draft.work() instanceof Run claim && !claim.isMigration()
+                    && Claims.isExclusiveClaim(state, claim)) {
+                for (var other : OtherOwner.of(state, claim)) {
+                    var node = other.owner().node();
+                    Predicate<Draft> isRelease = end -> releases(end, node);
+                    if (!other.owner().isLost() && !node.equals(claim.node())
+                            && all.stream().filter(isRelease)
+                                    .noneMatch(
+                                            end -> end.isCarried() && end.id().compareTo(draft.id()) < 0)) {
+                        freed = freed(draft, isRelease, freed);
+                    }
+                }
+            }
+        }
+        return freed;
+    }
+
+    private static List<Edge> freed(Draft claim, Predicate<Draft> isRelease, List<Edge> edges) {
+        var waiting = reached(claim, isRelease.negate(), edges);
+        Predicate<Edge> isCut = edge -> waiting.contains(edge.first()) && isRelease.test(edge.then())
+                && !edge.then().isCarried();
+        var cut = edges.stream().filter(isCut).toList();
+        var kept = new ArrayList<>(edges.stream().filter(isCut.negate()).toList());
+        for (var release : edges.stream().map(Edge::first).filter(isRelease).distinct().toList()) {
+            var behind = reached(release, isRelease.negate(), edges);
+            cut.stream().filter(edge -> behind.contains(edge.first()) && edge.then() != release)
+                    .forEach(edge -> kept.add(new Edge(release, edge.then(), edge.strength())));
+        }
+        return kept;
+    }
+
+    /** The draft, and those that wait for it along a path of such drafts. */
+    private static Set<Draft> reached(Draft from, Predicate<Draft> through, List<Edge> edges) {
+        var reached = new LinkedHashSet<>(List.of(from));
+        for (int known = 0; known < reached.size();) {
+            known = reached.size();
+            edges.stream().filter(edge -> reached.contains(edge.first())).map(Edge::then).filter(through)
+                    .toList().forEach(reached::add);
+        }
+        return reached;
+    }
+
+    private static boolean releases(Draft draft, NodeName node) {
+        return draft.work() instanceof Run run && run.node().equals(node) && run.bringsDown();
+    }
+}
