@@ -48,6 +48,9 @@ final class AwaitedReleases {
         Predicate<Edge> isCut = edge -> waiting.contains(edge.first()) && isRelease.test(edge.then())
                 && !edge.then().isCarried();
         var cut = edges.stream().filter(isCut).toList();
+        if (cut.isEmpty()) {
+            return edges;
+        }
         var kept = new ArrayList<>(edges.stream().filter(isCut.negate()).toList());
         for (var release : edges.stream().map(Edge::first).filter(isRelease).distinct().toList()) {
             var behind = reached(release, isRelease.negate(), edges);
