@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.awaitility.core.ConditionTimeoutException;
 import org.quorate.codec.JsonAt;
@@ -301,6 +302,13 @@ public final class ClusterUnderTest implements AutoCloseable {
         var place = view().places().get(resource);
         assertThat(place).as("where %s runs", resource).isNotNull();
         return node(String.valueOf(place));
+    }
+
+    /** The DC. A node knows of none while leadership is handed over, which may follow any settled moment. */
+    public LabNode leader() {
+        var dc = new AtomicReference<String>("");
+        await("a DC is known", RECOVERY, () -> !dc.updateAndGet(_ -> view().dc()).isEmpty());
+        return node(dc.get());
     }
 
     /** A living node other than these. */

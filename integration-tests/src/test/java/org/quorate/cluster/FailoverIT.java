@@ -73,17 +73,17 @@ class FailoverIT {
                     "#uname", "ne", node.name());
         }
         test.awaitSettled();
-        var victim = test.node(test.view().dc());
+        var victim = test.leader();
         if (!test.active("web").equals(victim)) {
             test.crm(victim, "resource", "move", "service", victim.name());
             test.awaitView("the service is at " + victim.name(), OUTAGE_LIMIT,
                     view -> victim.name().equals(view.places().get("web")) && view.isSettled());
         }
-        assertThat(test.view().dc()).isEqualTo(victim.name());
+        assertThat(test.leader()).isEqualTo(victim);
 
         kill(victim);
 
-        assertThat(test.view().dc()).isNotEqualTo(victim.name());
+        assertThat(test.leader()).isNotEqualTo(victim);
         test.mend();
         for (var node : test.lab().nodes()) {
             test.crm(node, "resource", "stop", "busy-" + node.name());
@@ -130,7 +130,7 @@ class FailoverIT {
     void leadershipLeavesANodeThatCannotReachAnother() throws IOException {
         var server = test.active("web");
         var pid = test.webServerPid(server);
-        var leader = test.node(test.view().dc());
+        var leader = test.leader();
         var other = leader.equals(server) ? test.another(leader) : server;
         var third = test.another(leader, other);
         var begun = System.nanoTime();

@@ -170,11 +170,11 @@ final class FaultRun implements AutoCloseable {
         var active = test.active(Canary.NAME);
         return switch (kind) {
             case ACTIVE -> List.of(active);
-            case LEADER -> List.of(test.node(test.view().dc()));
+            case LEADER -> List.of(test.leader());
             case OTHER -> List.of(bystander(active));
             case ARBITER -> List.of(test.lab().nodes().getLast());
             case ACTIVE_AND_LEADER -> {
-                var leader = test.node(test.view().dc());
+                var leader = test.leader();
                 yield List.of(active, leader.equals(active) ? bystander(active) : leader);
             }
             case ACTIVE_AND_ARBITER -> List.of(active, test.lab().nodes().getLast());
@@ -183,8 +183,9 @@ final class FaultRun implements AutoCloseable {
     }
 
     private LabNode bystander(LabNode active) {
-        return test.lab().nodes().stream()
-                .filter(node -> !node.equals(active) && !node.name().equals(test.view().dc())).findFirst()
+        var leader = test.leader();
+        return test.lab().nodes().stream().filter(node -> !node.equals(active) && !node.equals(leader))
+                .findFirst()
                 .orElseGet(() -> test.another(active));
     }
 

@@ -75,7 +75,7 @@ class LeadershipIT {
                     .allMatch(Poller.Answer::ok);
             ProgressPrinter.say(
                     String.format(Locale.ROOT, "leadership: %d/%d %s: %s to %s in %d ms", change + 1, CHANGES,
-                            way, leader.name(), test.view().dc(), took.toMillis()));
+                            way, leader.name(), test.leader().name(), took.toMillis()));
         }
         report(poller.since(begun).size(), ClusterUnderTest.silence(poller, begun));
     }
@@ -87,7 +87,7 @@ class LeadershipIT {
             return !dc.isEmpty() && !dc.equals(server.name())
                     && test.lab().nodes().stream().allMatch(node -> sees(node, dc));
         });
-        return test.node(test.view().dc());
+        return test.leader();
     }
 
     private boolean sees(LabNode node, String dc) {
