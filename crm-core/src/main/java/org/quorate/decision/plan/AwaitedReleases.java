@@ -1,12 +1,11 @@
 package org.quorate.decision.plan;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.ordering.Followers;
 import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ownership.Claims;
@@ -44,7 +43,8 @@ final class AwaitedReleases {
     }
 
     private static List<Edge> freed(Draft claim, Predicate<Draft> isRelease, List<Edge> edges) {
-        var waiting = reached(claim, isRelease.negate(), edges);
+        var followers = new Followers(edges);
+        var waiting = followers.reached(List.of(claim), isRelease.negate());
         Predicate<Edge> isCut = edge -> waiting.contains(edge.first()) && isRelease.test(edge.then())
                 && !edge.then().isCarried();
         var cut = edges.stream().filter(isCut).toList();
@@ -53,22 +53,11 @@ final class AwaitedReleases {
         }
         var kept = new ArrayList<>(edges.stream().filter(isCut.negate()).toList());
         for (var release : edges.stream().map(Edge::first).filter(isRelease).distinct().toList()) {
-            var behind = reached(release, isRelease.negate(), edges);
+            var behind = followers.reached(List.of(release), isRelease.negate());
             cut.stream().filter(edge -> behind.contains(edge.first()) && edge.then() != release)
                     .forEach(edge -> kept.add(new Edge(release, edge.then(), edge.strength())));
         }
         return kept;
-    }
-
-    /** The draft, and those that wait for it along a path of such drafts. */
-    private static Set<Draft> reached(Draft from, Predicate<Draft> through, List<Edge> edges) {
-        var reached = new LinkedHashSet<>(List.of(from));
-        for (int known = 0; known < reached.size();) {
-            known = reached.size();
-            edges.stream().filter(edge -> reached.contains(edge.first())).map(Edge::then).filter(through)
-                    .toList().forEach(reached::add);
-        }
-        return reached;
     }
 
     private static boolean releases(Draft draft, NodeName node) {

@@ -3,7 +3,6 @@ package org.quorate.decision.plan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,6 +10,8 @@ import org.quorate.decision.actions.Draft;
 import org.quorate.decision.fencing.FencePlan;
 import org.quorate.decision.fencing.Takeover;
 import org.quorate.decision.fencing.Takeover.Held;
+import org.quorate.decision.ordering.Edge;
+import org.quorate.decision.ordering.Followers;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
 import org.quorate.membership.NodeName;
@@ -215,20 +216,9 @@ final class ClaimCheck {
     }
 
     /** The drafts to drop: the denied ones, and all that wait for them. */
-    static Set<Draft> without(List<Denial> denials, List<org.quorate.decision.ordering.Edge> edges) {
-        var dropped = new HashSet<Draft>();
-        denials.forEach(denial -> dropped.add(denial.draft()));
-        var thens = new HashMap<Draft, List<Draft>>();
-        edges.forEach(edge -> thens.computeIfAbsent(edge.first(), _ -> new ArrayList<>()).add(edge.then()));
-        var open = new ArrayList<>(dropped);
-        while (!open.isEmpty()) {
-            for (var then : thens.getOrDefault(open.removeLast(), List.of())) {
-                if (!then.isCarried() && dropped.add(then)) {
-                    open.add(then);
-                }
-            }
-        }
-        return dropped;
+    static Set<Draft> without(List<Denial> denials, List<Edge> edges) {
+        return new Followers(edges).reached(denials.stream().map(Denial::draft).toList(),
+                then -> !then.isCarried());
     }
 
     /**
