@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.HttpFuzzer;
 import org.quorate.codec.XmlFuzzer;
+import org.quorate.faults.ProgressPrinter;
 import org.quorate.language.LanguageFuzzer;
 import org.quorate.membership.grpc.Http2Fuzzer;
 import org.quorate.membership.heartbeat.HeartbeatFuzzer;
@@ -97,5 +98,7 @@ class ParsersPropertyTest {
         assertThat(jazzer.exitValue()).as("%s ends with:%n%s", log, String.join("\n", end)).isZero();
         assertThat(lines).as("the parser was covered")
                 .anyMatch(line -> line.matches(".*DONE +cov: \\d\\d+.*"));
+        lines.stream().filter(line -> line.startsWith("Done "))
+                .forEach(line -> ProgressPrinter.say(target.getSimpleName() + ": " + line));
     }
 }
