@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -82,6 +83,7 @@ public record Assessment(Level level, List<String> problems) {
         for (var resource : status.primitives()) {
             assess(status, resource, critical, degraded);
         }
+        degraded.addAll(goingDown(status));
         unpromoted(status).forEach(id -> critical.add(id + " has no promoted instance"));
         degraded.addAll(outlook.exposed());
         var level = !critical.isEmpty() ? Level.CRITICAL : degraded.isEmpty() ? Level.OK : Level.DEGRADED;
@@ -186,6 +188,18 @@ public record Assessment(Level level, List<String> problems) {
                 && !status.remarks().isInMaintenance()) {
             degraded.add(id + " is not managed");
         }
+    }
+
+    /** The state has a service as running until its stop or demotion has ended, which can take minutes. */
+    private static List<String> goingDown(ClusterStatus status) {
+        var ongoing = Map.of("stop", " is stopping on ", "demote", " is being demoted on ");
+        var wanted = new HashMap<String, List<String>>();
+        status.primitives().stream().filter(resource -> resource.agent().isPresent() && resource.isSound()
+                && !resource.isStopWanted()).forEach(resource -> wanted.put(resource.id(), resource.nodes()));
+        return status.transition().pending().stream()
+                .filter(action -> action.isRunning() && ongoing.containsKey(action.does())
+                        && wanted.getOrDefault(action.resource(), List.of()).contains(action.node()))
+                .map(action -> action.resource() + ongoing.get(action.does()) + action.node()).toList();
     }
 
     /** The promotable clones that run and serve nobody. */

@@ -73,8 +73,8 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
             next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
         }
         var before = outOfTouchUntil(look);
-        var out = look.isInTouch() ? now : (before.looks() == 0 ? now : before).again();
-        var returned = lastReturn(look).aLookLater();
+        var out = look.isInTouch(newest) ? now : (before.looks() == 0 ? now : before).again();
+        var returned = lastReturn(look, newest).aLookLater();
         var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned, look.at());
         return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
                 ? new LapseTally(next, newest, look.newest(), now, out, returned, look.at())
@@ -112,13 +112,13 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
 
     /** Present if troubles that have followed each other have lasted together. */
     private Optional<Instant> troubledSince(Look look) {
-        if (outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch()) {
+        if (outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch(due)) {
             return Optional.of(outOfTouch.since());
         }
         for (var sign : shown(look)) {
             var known = seen.get(sign.key());
             if (known != null && !sign.isOfALink()
-                    && lastReturn(look).withSignOf(known.looks()) >= sign.looks()) {
+                    && lastReturn(look, due).withSignOf(known.looks()) >= sign.looks()) {
                 return Optional.of(known.since());
             }
         }
@@ -126,9 +126,9 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
     }
 
     /** The status is also asked for between two counted looks, so the return may not be counted yet. */
-    private Return lastReturn(Look look) {
+    private Return lastReturn(Look look, long dueIndex) {
         long away = outOfTouchUntil(look).looks();
-        return away > 0 && look.isInTouch() ? new Return(away, 0) : back;
+        return away > 0 && look.isInTouch(dueIndex) ? new Return(away, 0) : back;
     }
 
     /** A daemon that has stood still cannot know what the looks that it has missed would have shown. */

@@ -73,12 +73,17 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
         return signs;
     }
 
-    /** Whether a failure anywhere would now get into this node's state. */
-    boolean isInTouch() {
-        var detection = Owners.timings(state.configuration()).failureDetection();
-        return isQuorate && ofLog().isEmpty() && rejoining().isEmpty()
-                && state.nodes().keySet().stream()
-                        .noneMatch(node -> isMember(node) && isSilent(node, detection));
+    /**
+     * Whether a failure anywhere would now get into this node's state. A report from before the last look
+     * proves no lag. A new daemon has no earlier look, so its own join is due too.
+     *
+     * @param due as for {@link #signs}
+     */
+    boolean isInTouch(long due) {
+        var own = state.nodes().get(self);
+        var signs = signs(own == null ? due : Math.max(due, own.changedAt()));
+        return isQuorate && rejoining().isEmpty() && signs.stream().allMatch(
+                sign -> sign.isOfALink() || (sign.kind() == Kind.LAGS && !hears(sign.node(), INTERVAL)));
     }
 
     /**

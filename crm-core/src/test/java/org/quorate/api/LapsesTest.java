@@ -131,6 +131,18 @@ class LapsesTest {
     }
 
     @Test
+    void aNewDaemonIsNotHealthyUntilEveryMemberHasAppliedItsJoin() {
+        control.change(state -> state.with(N1, Objects.requireNonNull(state.nodes().get(N1))
+                .withPresence(NodeStatus.Presence.MEMBER, now, 8)));
+        applied.put(N1, 8L);
+        tally = LapseTally.startedAt(now);
+
+        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        applied.put(N2, 8L);
+        assertThat(after(0).level()).isEqualTo(Level.OK);
+    }
+
+    @Test
     void aQuorumThatReturnsWithoutADcIsNotHealthy() {
         hasDc = false;
         blackout(8);
@@ -162,6 +174,19 @@ class LapsesTest {
         hasDc = true;
 
         assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+    }
+
+    @Test
+    void aLagBetweenTwoShortSilencesDoesNotEndTheirRow() {
+        applied.put(N1, 8L);
+        blackout(2);
+        after(2);
+        blackout(1);
+
+        heard.put(N2, Duration.ofSeconds(1));
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(alerts).isEmpty();
     }
 
     @Test

@@ -74,6 +74,17 @@ class VerdictOfReturnsTest {
         assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Started, db is stopping on n1", "Stopped, ''"})
+    void aServiceThatShouldRunIsNotHealthyOnceItsStopHasBegun(String role, String problem) {
+        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
+                .ran(Story.start("n1", 1, "db"), 0)
+                .crm("primitive db ocf:quorate:Dummy meta target-role=" + role);
+        story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
+
+        assertThat(verdictOn(story).summary()).isEqualTo(problem);
+    }
+
     private Assessment verdictOn(Story story) {
         control.change(_ -> story.state());
         control.decide(DecisionViews.of(story.state(), Scheduler.schedule(story.state(), Story.NOON)));
