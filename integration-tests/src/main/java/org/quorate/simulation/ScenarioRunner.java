@@ -22,6 +22,7 @@ import org.quorate.simulation.invariants.NothingInFlightForgotten;
 import org.quorate.simulation.invariants.OkIsTrue;
 import org.quorate.simulation.invariants.OrderHolds;
 import org.quorate.simulation.invariants.OwnersAreKnown;
+import org.quorate.simulation.invariants.PlansAreAdopted;
 import org.quorate.simulation.invariants.RestIsIdle;
 import org.quorate.simulation.invariants.ShotsAreEarned;
 import org.quorate.simulation.invariants.StopsAreNotCutShort;
@@ -70,7 +71,7 @@ final class ScenarioRunner {
         return List.of(new ActiveAtMostOnce(), new ActiveUnderLease(), new AgreedBeforeAction(),
                 new MajorityHasEntry(), new EqualStates(), new AcknowledgedChangesStay(),
                 new FailuresCountOnce(), new OwnersAreKnown(), new OrderHolds(), new DecidedOnNewestState(),
-                new TransitionsStaySmall(),
+                new TransitionsStaySmall(), new PlansAreAdopted(),
                 new NothingInFlightForgotten(), new FencedBeforeTakeover(), new EverythingRuns(),
                 new RestIsIdle(), new ThawedOnlyIfUnclaimed(), new UnmanagedIsLeftAlone(),
                 new HealthyIsLeftAlone(), new StopsAreNotCutShort(), new GracesAreKept(), new HealsInTime(),

@@ -150,12 +150,11 @@ final class ClaimCheck {
 
     /**
      * Whether an action of the plan ends that node's ownership. The stop of a restart does not end the
-     * promotion that was granted with it.
+     * start or promotion that was granted with it.
      */
     private boolean isEnded(Held held, Run claim) {
         return drafts.getOrDefault(held.resource(), List.of()).stream()
-                .filter(draft -> !draft.isCarried() || claim.task() != Task.PROMOTE
-                        || isBeingStopped(held, claim))
+                .filter(draft -> !draft.isCarried() || isBeingStopped(held, claim))
                 .map(Draft::work).map(Run.class::cast)
                 .anyMatch(run -> run.node().equals(held.node()) && ends(run, claim));
     }
