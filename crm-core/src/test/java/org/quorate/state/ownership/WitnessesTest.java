@@ -164,6 +164,16 @@ class WitnessesTest extends WitnessFixture {
     }
 
     @Test
+    void theFirstVersionWithAWitnessIsNewEnough() {
+        story = withWitness(Story.withGraces(2));
+        story.apply(Story.joined("n3", 1, new NodeStatus.Traits(NodeStatus.Kind.NODE,
+                NodeStatus.Isolation.GUARDIAN, FeatureLevel.WITNESS)));
+
+        assertThat(FeatureLevel.of(story.state())).isEqualTo(FeatureLevel.WITNESS);
+        assertThat(Witnesses.obstacle(story.state(), N1)).isEmpty();
+    }
+
+    @Test
     void theReturnOfAPairsPeerWaitsForNoWatchdog() {
         var peer = Story.PAIR.getLast();
 
