@@ -194,8 +194,8 @@ final class ClaimCheck {
     }
 
     /**
-     * Whether a stop in flight already ends that ownership. The plan lacks such a stop if it counts as done.
-     * A stop from before the grant ends nothing.
+     * Whether a stop or migrate_to in flight already ends that ownership. The plan lacks such a stop if it
+     * counts as done. A stop from before the grant ends nothing.
      */
     private boolean isBeingStopped(Held held, Run claim) {
         return OtherOwner.of(situation.state(), claim).stream()
@@ -203,7 +203,8 @@ final class ClaimCheck {
                         && other.owner().node().equals(held.node()) && !other.owner().isLost())
                 .allMatch(other -> situation.inFlight().stream()
                         .anyMatch(action -> action.work() instanceof Run run && ends(run, claim)
-                                && other.isEndedBy(run) && other.owner().is(run.node(), run.incarnation())
+                                && (run.handsOverTo(claim) || other.isEndedBy(run))
+                                && other.owner().is(run.node(), run.incarnation())
                                 && other.since().compareTo(action.id()) < 0));
     }
 

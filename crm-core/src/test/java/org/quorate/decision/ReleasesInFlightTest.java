@@ -9,16 +9,14 @@ import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.work.Work.Task;
 
-/**
- * A restart grants a node the start together with the stop. So that stop does not end the node's ownership,
- * and the log refuses a whole plan that counts on it.
- */
-class MoveDuringRestartTest {
+/** Which actions in flight end an ownership for a claim that is planned while they run. */
+class ReleasesInFlightTest {
 
     private final LiveStory live = new LiveStory();
 
+    /** A restart grants the start together with the stop. The log refuses a plan that counts on that stop. */
     @Test
-    void otherDecisionsGoOnWhileTheStopRuns() {
+    void otherDecisionsGoOnWhileTheStopOfARestartRuns() {
         live.story.crm("primitive base ocf:quorate:Dummy", "primitive web ocf:quorate:Dummy",
                 "order after Mandatory: base web");
         live.load(List.of(prefers("base", "n2", 100), prefers("web", "n1", 100)));
@@ -35,5 +33,22 @@ class MoveDuringRestartTest {
         live.finish();
         assertThat(live.changesOf("web")).startsWith("stop web n1").endsWith("start web n3")
                 .doesNotContain("start web n1");
+    }
+
+    @Test
+    void aNewDecisionDoesNotStopTheSourceOfALiveMigrationEarly() {
+        live.story.crm("primitive vm ocf:quorate:Dummy meta allow-migrate=true");
+        live.load(List.of(prefers("vm", "n1", 100)));
+        live.finish();
+        live.load(List.of(prefers("vm", "n2", 1_000_000)));
+        live.decide();
+
+        live.load(List.of(Story.primitive("mail"), prefers("mail", "n3", 100)));
+        live.finish(run -> run.task() != Task.MIGRATE_TO);
+        live.finish(run -> run.task() != Task.MIGRATE_FROM);
+
+        assertThat(live.changesOf("vm")).containsExactly("start vm n1");
+        live.finish();
+        assertThat(live.changesOf("vm")).containsExactly("start vm n1", "stop vm n1");
     }
 }
