@@ -85,6 +85,20 @@ class VerdictOfReturnsTest {
         assertThat(verdictOn(story).summary()).isEqualTo(problem);
     }
 
+    @Test
+    void aPromotedInstanceIsNotHealthyOnceItsDemotionHasBegun() {
+        var story = Story.withGraces(2);
+        story.delete("db");
+        story.crm("primitive disk ocf:quorate:Stateful", "clone disks disk meta promotable=true clone-max=1")
+                .ran(Story.probe("n2", 1, "disk"), 7).ran(Story.probe("n1", 1, "disk"), 7)
+                .ran(Story.start("n1", 1, "disk"), 0).ran(Story.promote("n1", 1, "disk"), 0);
+        assertThat(verdictOn(story).problems()).noneMatch(problem -> problem.contains("demoted"));
+
+        story.adopt(Story.fresh(Story.demote("n1", 1, "disk")));
+
+        assertThat(verdictOn(story).problems()).contains("disk is being demoted on n1");
+    }
+
     private Assessment verdictOn(Story story) {
         control.change(_ -> story.state());
         control.decide(DecisionViews.of(story.state(), Scheduler.schedule(story.state(), Story.NOON)));
