@@ -51,4 +51,26 @@ class ReleasesInFlightTest {
         live.finish();
         assertThat(live.changesOf("vm")).containsExactly("start vm n1", "stop vm n1");
     }
+
+    /** Calling it off grants the source a start, which the migrate_to from before does not end. */
+    @Test
+    void aLiveMigrationThatWasCalledOffEndsAsAStopAndAStartWhenItIsAskedForAgain() {
+        live.story.crm("primitive vm ocf:quorate:Dummy meta allow-migrate=true");
+        live.load(List.of(prefers("vm", "n1", 100)));
+        live.finish();
+        live.load(List.of(prefers("vm", "n2", 1_000_000)));
+        live.finish(run -> run.task() != Task.MIGRATE_TO);
+        live.load(List.of(prefers("vm", "n2", 0)));
+        live.decide();
+        live.changes.clear();
+
+        live.load(List.of(prefers("vm", "n2", 1_000_000), Story.primitive("mail"),
+                prefers("mail", "n3", 100)));
+        live.finish(run -> run.task() != Task.MIGRATE_TO);
+
+        assertThat(live.changesOf("mail")).containsExactly("start mail n3");
+        live.finish();
+        assertThat(live.changesOf("vm")).contains("stop vm n1").endsWith("start vm n2")
+                .doesNotContain("start vm n1");
+    }
 }

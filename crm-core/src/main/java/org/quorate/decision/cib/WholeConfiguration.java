@@ -24,6 +24,8 @@ import org.quorate.model.edit.Layouts;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.validation.Validation;
 import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.work.Work.Run;
+import org.quorate.state.work.Work.Task;
 
 /**
  * Rewrites the configuration so that {@code policy} reads it as the daemon does. Defaults are filled in,
@@ -150,7 +152,7 @@ final class WholeConfiguration {
         var all = situation.attributes().meta(primitive);
         var meta = forPolicy(all);
         if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES
-                && !runsOnATarget(primitive.id())) {
+                && !runsOnATarget(primitive.id()) && !isCalledOff(primitive.id())) {
             meta.put(MIGRATE, all.get(MIGRATE));
         }
         situation.resource(primitive.id()).ifPresent(view -> {
@@ -169,6 +171,18 @@ final class WholeConfiguration {
         var status = situation.state().resource(id);
         return status.owners().stream().anyMatch(owner -> owner.isArriving() && !owner.isLost()
                 && status.on(owner.node()).activity().mayRun());
+    }
+
+    /**
+     * Whether the source of a migrate_to in flight has been granted a start since. Only a stop ends that
+     * grant, so the migration cannot go on.
+     */
+    private boolean isCalledOff(ResourceId id) {
+        return situation.state().resource(id).owners().stream()
+                .anyMatch(owner -> situation.inFlight().stream()
+                        .anyMatch(action -> action.work() instanceof Run run && run.task() == Task.MIGRATE_TO
+                                && run.resource().equals(id) && owner.is(run.node(), run.incarnation())
+                                && owner.isGrantedAfter(action.id())));
     }
 
     private static SortedMap<String, String> forPolicy(SortedMap<String, String> meta) {

@@ -203,9 +203,7 @@ final class ClaimCheck {
                         && other.owner().node().equals(held.node()) && !other.owner().isLost())
                 .allMatch(other -> situation.inFlight().stream()
                         .anyMatch(action -> action.work() instanceof Run run && ends(run, claim)
-                                && (run.handsOverTo(claim) || other.isEndedBy(run))
-                                && other.owner().is(run.node(), run.incarnation())
-                                && other.since().compareTo(action.id()) < 0));
+                                && other.isReleasedBy(action, claim)));
     }
 
     /** Whether a probe is already in flight. One is enough, however long it takes. */

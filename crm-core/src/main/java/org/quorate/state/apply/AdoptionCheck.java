@@ -14,7 +14,6 @@ import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Transition;
-import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
@@ -137,7 +136,7 @@ final class AdoptionCheck {
         var before = before(action);
         for (var other : OtherOwner.of(state, run)) {
             if (!other.owner().isLost()
-                    && before.stream().noneMatch(earlier -> ends(earlier, other, run))) {
+                    && before.stream().noneMatch(earlier -> other.isReleasedBy(earlier, run))) {
                 refuse(action, run.task().word() + "s " + run.resource() + " on " + run.node()
                         + " while it may still run on " + other.owner().node());
             }
@@ -151,17 +150,6 @@ final class AdoptionCheck {
      */
     private boolean isCarried(Action action) {
         return action.id().transition() != transition.id();
-    }
-
-    /** A stop or demote ends the grants made before it. Fencing ends all grants of an incarnation. */
-    private static boolean ends(Action earlier, OtherOwner other, Run claim) {
-        return switch (earlier.work()) {
-            case Run run -> (run.handsOverTo(claim) || other.isEndedBy(run))
-                    && other.owner().is(run.node(), run.incarnation())
-                    && other.since().compareTo(earlier.id()) < 0;
-            case Work.Fence fence -> other.owner().is(fence.target(), fence.incarnation());
-            case Work.Cancel _ -> false;
-        };
     }
 
     /** All direct and indirect prerequisites of an action. */

@@ -6,7 +6,9 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
+import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
@@ -58,6 +60,19 @@ public record OtherOwner(ResourceId resource, PossibleOwner owner, ActionId sinc
                 || (owners.stream().anyMatch(owner -> owner.promotion().isPresent())
                         && promoted(state, resource).stream()
                                 .anyMatch(other -> !other.owner().node().equals(node)));
+    }
+
+    /**
+     * Whether the claim may follow that action. A stop, demotion or migrate_to ends only the grants that were
+     * made before it. Fencing ends all grants of an incarnation.
+     */
+    public boolean isReleasedBy(Action action, Run claim) {
+        return switch (action.work()) {
+            case Run run -> (run.handsOverTo(claim) || isEndedBy(run))
+                    && owner.is(run.node(), run.incarnation()) && since.compareTo(action.id()) < 0;
+            case Work.Fence fence -> owner.is(fence.target(), fence.incarnation());
+            case Work.Cancel _ -> false;
+        };
     }
 
     /** Whether the success of that run ends this ownership. */
