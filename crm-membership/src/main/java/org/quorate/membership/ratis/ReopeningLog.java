@@ -41,20 +41,26 @@ public final class ReopeningLog implements AgreedLog {
     private final KeyExchange exchange;
     private final ReplicaOpenings replica;
 
-    private ReopeningLog(LogSettings settings, StoredLog stored, AgreedState agreed, NodeKeys keys,
-            LogListener listener) throws LogStartFailed {
+    private ReopeningLog(LogSettings settings, AgreedState agreed, NodeKeys keys, LogListener listener) {
         this.settings = settings;
         this.listener = listener;
         var ofKeys = new KeyEntries();
         exchange = new KeyExchange(keys, ofKeys);
         state = new SignedState(agreed, keys, ofKeys);
-        replica = new ReplicaOpenings(settings, stored, state, listener);
+        replica = new ReplicaOpenings(settings, state, listener);
     }
 
     /** Starts this node's replica from its data folder. */
     public static ReopeningLog start(LogSettings settings, StoredLog stored, AgreedState state, NodeKeys keys,
             LogListener listener) throws LogStartFailed {
-        return new ReopeningLog(settings, stored, state, keys, listener);
+        var log = new ReopeningLog(settings, state, keys, listener);
+        try {
+            log.replica.openFirst(stored);
+        } catch (LogStartFailed e) {
+            log.close();
+            throw e;
+        }
+        return log;
     }
 
     public KeyExchange exchange() {

@@ -3,6 +3,7 @@ package org.quorate.membership.ratis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.Lineage;
 import org.quorate.membership.LocalReplica;
@@ -36,24 +38,27 @@ final class ReplicaOpenings {
     private final AtomicBoolean isTestingDisk = new AtomicBoolean();
     /** Incomplete while the replica is closed. */
     private volatile CompletableFuture<RatisAgreedLog> opened = new CompletableFuture<>();
-    private volatile RatisAgreedLog last;
+    private volatile @Nullable RatisAgreedLog last;
     private volatile boolean hasEnded;
     /** Held while the replica is being closed or opened. It guards the fields below. */
     private final Lock turn = new ReentrantLock();
     private boolean isSuspended;
     private Optional<String> fault = Optional.empty();
 
-    ReplicaOpenings(LogSettings settings, StoredLog stored, SignedState state, LogListener listener)
-            throws LogStartFailed {
+    ReplicaOpenings(LogSettings settings, SignedState state, LogListener listener) {
         this.settings = settings;
         this.state = state;
         this.listener = listener;
         disk = new LogDisk(settings.dataFolder());
+    }
+
+    /** The replica applies entries before this returns. Whoever hears of them finds it closed until then. */
+    void openFirst(StoredLog stored) throws LogStartFailed {
         turn.lock();
         try {
             last = RatisAgreedLog.start(settings, stored, state, listener,
                     new RatisAgreedLog.Opening(Resumption.NONE, this::brokeDown));
-            opened.complete(last);
+            opened.complete(last());
         } finally {
             turn.unlock();
         }
@@ -64,9 +69,9 @@ final class ReplicaOpenings {
         return opened;
     }
 
-    /** The newest replica, which may be closed. */
+    /** The newest replica, which may be closed. There is none before {@link #openFirst} has returned. */
     RatisAgreedLog last() {
-        return last;
+        return Objects.requireNonNull(last);
     }
 
     Optional<LocalReplica.Closed> suspend() {
@@ -81,12 +86,14 @@ final class ReplicaOpenings {
                 noteFault(String.valueOf(e.getMessage()));
             }
         });
-        return hasEnded ? Optional.empty() : Optional.of(new LocalReplica.Closed(last.replicas(), commands));
+        return hasEnded
+                ? Optional.empty()
+                : Optional.of(new LocalReplica.Closed(last().replicas(), commands));
     }
 
     private SignedState.Forecast forecast() throws IOException {
         return state.forecast(
-                LogFiles.in(settings.groupFolder(last.marker())).entriesAfter(last.reached().logIndex()));
+                LogFiles.in(settings.groupFolder(last().marker())).entriesAfter(last().reached().logIndex()));
     }
 
     void resume() {
@@ -125,7 +132,7 @@ final class ReplicaOpenings {
     void electionBegan() {
         if (isTestingDisk.compareAndSet(false, true)) {
             after(TRY_AGAIN, () -> {
-                if (!hasEnded && opened.isDone() && last.leadership() instanceof Leadership.NoLeader) {
+                if (!hasEnded && opened.isDone() && last().leadership() instanceof Leadership.NoLeader) {
                     disk.writeFault().or(this::unstoredTerm).map(Breakdown.WriteFailed::new)
                             .ifPresent(this::brokeDown);
                 }
@@ -135,14 +142,14 @@ final class ReplicaOpenings {
     }
 
     private Optional<String> unstoredTerm() {
-        long term = last.term();
+        long term = last().term();
         return TermFile.hasReached(termFile(), term)
                 ? Optional.empty()
                 : Optional.of("term " + term + " could not be stored in " + termFile());
     }
 
     private Path termFile() {
-        return settings.groupFolder(last.marker()).resolve("current").resolve(TermFile.NAME);
+        return settings.groupFolder(last().marker()).resolve("current").resolve(TermFile.NAME);
     }
 
     /** Ratis gives no reason when it closes a replica, so the disk is asked whether it was the cause. */
@@ -158,7 +165,7 @@ final class ReplicaOpenings {
                 } else {
                     noteFault(ofDisk.orElse(breakdown.why()));
                 }
-                last.close();
+                last().close();
                 inTurnAfter(TRY_AGAIN, this::reopen);
             }
         });
@@ -178,7 +185,7 @@ final class ReplicaOpenings {
         try {
             awaitClosedAndWritable();
             last = RatisAgreedLog.start(settings, checked(), state, listener,
-                    new RatisAgreedLog.Opening(last.reached(), this::brokeDown));
+                    new RatisAgreedLog.Opening(last().reached(), this::brokeDown));
         } catch (IOException | LogStartFailed e) {
             noteFault(String.valueOf(e.getMessage()));
             inTurnAfter(TRY_AGAIN, this::reopen);
@@ -187,12 +194,12 @@ final class ReplicaOpenings {
         fault.ifPresent(_ -> LOG.info("the log can be written again"));
         fault = Optional.empty();
         listener.unwritable(fault);
-        opened.complete(last);
+        opened.complete(last());
         listener.leadershipMoved();
     }
 
     private void awaitClosedAndWritable() throws IOException {
-        var why = last.closeInTime()
+        var why = last().closeInTime()
                 ? disk.obstacle()
                 : Optional.of(settings.dataFolder() + " does not answer");
         if (why.isPresent()) {
@@ -201,7 +208,7 @@ final class ReplicaOpenings {
     }
 
     private StoredLog checked() throws IOException, LogStartFailed {
-        TermFile.repairIfDamaged(termFile(), last.term());
+        TermFile.repairIfDamaged(termFile(), last().term());
         return StoredLog.check(settings);
     }
 
@@ -249,7 +256,7 @@ final class ReplicaOpenings {
             Thread.currentThread().interrupt();
         }
         if (opened.isDone()) {
-            last.close();
+            last().close();
         }
     }
 }

@@ -25,6 +25,7 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.Timings;
 import org.quorate.membership.keys.Generation;
 import org.quorate.membership.keys.HeldKeys;
+import org.quorate.membership.keys.KeyFile;
 import org.quorate.membership.keys.Rotation;
 import org.quorate.membership.setup.ClusterSetup;
 
@@ -151,6 +152,31 @@ class KeyRotationTest {
         await().atMost(TestCluster.LIMIT).until(() -> keys(ARBITER).keyring().behind().isEmpty());
         assertThat(keys(ARBITER).sealingSecrets()).isEmpty();
         assertThat(keys(N2).sealingSecrets()).hasSize(3);
+    }
+
+    /** Its replica applies the change, and asks for the confirmation, while it is still being opened. */
+    @Test
+    void aNodeThatStoppedBeforeItConfirmedItsNewKeysConfirmsThemWhenItStarts() throws Exception {
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> Files.exists(cluster.dataFolder(N1).resolve("certificates/n2.pem")));
+        var obstacle = Files.createDirectory(KeyFile.beside(setup.security(N2).clusterKey()));
+        node(N1).membership().exchange().rotate(new Rotation(new TreeSet<>(cluster.peers.keySet()),
+                new TreeSet<>(Set.of(N1, ARBITER)), new TreeSet<>(), new TreeSet<>()));
+        await().atMost(TestCluster.LIMIT).until(() -> keys(N2).keyring().newest().number() == 1);
+        submitMany();
+        cluster.crash(node(N1));
+        cluster.crash(node(ARBITER));
+        await().atMost(TestCluster.LIMIT).until(() -> !node(N2).leads());
+        Files.delete(obstacle);
+        await().atMost(TestCluster.LIMIT).until(() -> node(N2).membership().exchange().trouble().isEmpty());
+        cluster.close(node(N2));
+
+        start(N2);
+        assertThat(keys(N2).keyring().behind()).containsKey(N2);
+        start(N1);
+        start(ARBITER);
+
+        await().atMost(TestCluster.LIMIT).until(() -> keys(N2).keyring().behind().isEmpty());
     }
 
     @Test
