@@ -15,13 +15,11 @@ import org.quorate.api.status.StatusMaking;
 import org.quorate.decision.Explain;
 import org.quorate.decision.Scheduler;
 import org.quorate.membership.HostPort;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.Link;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Reach;
 import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
-import org.quorate.node.LocalState;
 import org.quorate.simulation.environment.Network;
 import org.quorate.simulation.world.SimulatedDaemon;
 import org.quorate.state.ClusterState;
@@ -67,22 +65,18 @@ final class SimulatedVerdict implements ClusterView {
     private Look look() {
         var view = view();
         var applied = new HashMap<NodeName, Long>();
-        var incarnations = new HashMap<NodeName, Incarnation>();
         for (var machine : daemon.machine().world().machines()) {
             var peer = machine.daemon();
             var silence = view.heard().heard().get(machine.name());
             if (peer != null && (peer.equals(daemon)
                     || (silence != null && silence.compareTo(Timings.DEFAULT.failureDetection()) < 0))) {
                 applied.put(machine.name(), peer.heartbeats().state().appliedIndex());
-                if (peer.loops().local().phase() instanceof LocalState.Phase.Joining joining) {
-                    incarnations.put(machine.name(), joining.tried());
-                }
             }
         }
         var failed = applied.keySet().stream().filter(peer -> cutFor.getOrDefault(peer, 0) > LOOKS_TO_FAIL)
                 .map(peer -> new Link(peer, 0, ADDRESS, ADDRESS, Link.Passage.PASSES, Link.Passage.FAILS));
         return new Look(daemon.name(), state(), view.quorum().isQuorate(), view.dc().isPresent(),
-                view.heard(), new Reach(failed.toList(), applied, incarnations), at());
+                view.heard(), new Reach(failed.toList(), applied, daemon.heartbeats().incarnations()), at());
     }
 
     @Override

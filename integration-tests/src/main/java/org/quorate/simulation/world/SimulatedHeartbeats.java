@@ -1,8 +1,10 @@
 package org.quorate.simulation.world;
 
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
@@ -29,6 +31,7 @@ public final class SimulatedHeartbeats {
     private final HeartbeatCore core;
     private final Consumer<MembershipEvent> listener;
     private final SortedMap<NodeName, Known> peers = new TreeMap<>();
+    private final Map<NodeName, Incarnation> incarnations = new TreeMap<>();
     private HeartbeatState state;
     private long wakeAt = Long.MAX_VALUE;
     private long sequence;
@@ -44,6 +47,11 @@ public final class SimulatedHeartbeats {
 
     public HeartbeatState state() {
         return state;
+    }
+
+    /** The incarnation in the last request for a lease that has arrived from each node. */
+    public Map<NodeName, Incarnation> incarnations() {
+        return Map.copyOf(incarnations);
     }
 
     boolean hasContact() {
@@ -82,6 +90,9 @@ public final class SimulatedHeartbeats {
         }
         look();
         var message = machine.world().seams().received(daemon, datagram.from(), datagram.message());
+        if (message instanceof Message.Renew renew) {
+            incarnations.put(datagram.from(), renew.incarnation());
+        }
         step(new HeartbeatEvent.Received(datagram.from(), message));
     }
 
