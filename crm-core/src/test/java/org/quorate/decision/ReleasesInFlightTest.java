@@ -35,12 +35,16 @@ class ReleasesInFlightTest {
                 .doesNotContain("start web n1");
     }
 
-    @Test
-    void aNewDecisionDoesNotStopTheSourceOfALiveMigrationEarly() {
+    private void askForAMigrationFromN1ToN2() {
         live.story.crm("primitive vm ocf:quorate:Dummy meta allow-migrate=true");
         live.load(List.of(prefers("vm", "n1", 100)));
         live.finish();
         live.load(List.of(prefers("vm", "n2", 1_000_000)));
+    }
+
+    @Test
+    void aNewDecisionDoesNotStopTheSourceOfALiveMigrationEarly() {
+        askForAMigrationFromN1ToN2();
         live.decide();
 
         live.load(List.of(Story.primitive("mail"), prefers("mail", "n3", 100)));
@@ -55,10 +59,7 @@ class ReleasesInFlightTest {
     /** Calling it off grants the source a start, which the migrate_to from before does not end. */
     @Test
     void aLiveMigrationThatWasCalledOffEndsAsAStopAndAStartWhenItIsAskedForAgain() {
-        live.story.crm("primitive vm ocf:quorate:Dummy meta allow-migrate=true");
-        live.load(List.of(prefers("vm", "n1", 100)));
-        live.finish();
-        live.load(List.of(prefers("vm", "n2", 1_000_000)));
+        askForAMigrationFromN1ToN2();
         live.finish(run -> run.task() != Task.MIGRATE_TO);
         live.load(List.of(prefers("vm", "n2", 0)));
         live.decide();
