@@ -13,6 +13,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Guard;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.ownership.TermsChanges;
 import org.quorate.state.work.Work;
 
@@ -37,9 +38,7 @@ final class TermsConfirmation {
             return;
         }
         var open = TermsChanges.unconfirmed(step.cluster(), step.self());
-        var holds = open.stream().flatMap(id -> step.holds().of(id).stream()).toList();
-        if (holds.stream().anyMatch(hold -> !hold.isHeldOver() && hold.stage() != Hold.Stage.RUNNING)
-                || open.stream().anyMatch(id -> isStartingUncovered(step, id))) {
+        if (open.stream().anyMatch(id -> isInterrupted(step, id) || isStartingUncovered(step, id))) {
             return;
         }
         var promoting = step.holds().all().entrySet().stream()
@@ -53,6 +52,17 @@ final class TermsConfirmation {
         open.addAll(promoting);
         step.hold(step.holds().examining(new Examination.Asked(index)));
         step.add(new NodeEffect.Examine(index, open));
+    }
+
+    /**
+     * It is paused or on its way down, and will soon be running or gone. That also goes for what is held
+     * over, unless another possible owner keeps the log from giving it back.
+     */
+    private static boolean isInterrupted(NodeStep step, ResourceId id) {
+        return step.holds().of(id).filter(hold -> hold.stage() != Hold.Stage.RUNNING)
+                .filter(hold -> !hold.isHeldOver()
+                        || !OtherOwner.isAnyElsewhere(step.cluster(), id, step.self()))
+                .isPresent();
     }
 
     /**

@@ -15,6 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
@@ -122,6 +123,40 @@ class TermsConfirmationTest {
         answer();
 
         assertThat(unguarded()).containsExactly(r("db"));
+    }
+
+    @Test
+    void whatIsHeldOverAndOnItsWayDownIsConfirmedAfterwardsAndNeedsNoFencing() {
+        node.running("db");
+        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node.given(fresh(probe("n1", 2, "db"))).ended(1, ExitCode.ERROR);
+        var failure = node.submitted().getLast();
+        node.pass(OneNode.LEASE);
+        node.renew();
+        node.story.apply(failure.command());
+
+        assertThat(examinedAfter(DB + "grace=1s")).isEmpty();
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.PAUSING);
+        node.tell(new NodeEvent.Paused(r("db"), true));
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.KILLED);
+        assertThat(node.all(NodeEffect.Examine.class)).isEmpty();
+
+        node.isolated("db");
+        answer();
+
+        assertThat(unguarded()).isEmpty();
+    }
+
+    @Test
+    void noConfirmationWaitsForWhatIsHeldOverWhileAnotherNodeMayOwnIt() {
+        node.running("db");
+        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node.pass(OneNode.LEASE);
+        node.renew();
+        node.story.ran(probe("n1", 2, "db"), 0).ran(probe("n2", 1, "db"), 0);
+
+        assertThat(examinedAfter(DB + "grace=1s")).containsExactly(Set.of());
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.PAUSING);
     }
 
     @Test
