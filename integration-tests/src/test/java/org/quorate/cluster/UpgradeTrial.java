@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.agent.ExitCode;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.demo.LabCluster;
 import org.quorate.crmsh.lab.LabNode;
@@ -25,12 +29,43 @@ class UpgradeTrial {
     private static final Path EARLIER = Path.of(Objects.requireNonNull(System.getenv("QUORATE_EARLIER"),
             "QUORATE_EARLIER names the distribution to upgrade from; ./verify --upgrade sets it"));
 
+    private static final String FOLDERS = " quorate/. /opt/quorate/";
+
     @TempDir
     Path home;
 
+    /** Begins to copy the distribution with the manual's command. */
+    private Process copying(Path distribution) throws IOException {
+        var line = Files.readAllLines(ClusterUnderTest.HOME.resolve("docs/operate/upgrade.md")).stream()
+                .filter(each -> each.endsWith(FOLDERS)).findFirst().orElseThrow();
+        var words = new ArrayList<>(List.of(line.replace(FOLDERS, "").strip().split(" ", -1)));
+        words.addAll(List.of(distribution + "/.", home + "/"));
+        return new ProcessBuilder(words).inheritIO().start();
+    }
+
     private void install(Path distribution) throws IOException, InterruptedException {
-        var copying = new ProcessBuilder("cp", "-a", distribution + "/.", home + "/").inheritIO().start();
-        assertThat(copying.waitFor()).isZero();
+        assertThat(copying(distribution).waitFor()).isZero();
+    }
+
+    /** A wrong answer would restart a healthy service, or hide a failed one. */
+    @Test
+    @Timeout(300)
+    void aMonitorAnswersRightlyWhileItsAgentIsReplaced() throws IOException, InterruptedException {
+        install(EARLIER);
+        var monitor = new ProcessBuilder(home + "/lib/ocf/resource.d/quorate/anything", "monitor")
+                .inheritIO();
+        monitor.environment().put("OCF_RESKEY_pidfile", home + "/no.pid");
+        var exits = new TreeSet<Integer>();
+
+        for (int round = 0; round < 40; round++) {
+            var copying = copying(round % 2 == 0 ? ClusterUnderTest.HOME : EARLIER);
+            do {
+                exits.add(monitor.start().waitFor());
+            } while (copying.isAlive());
+            assertThat(copying.exitValue()).isZero();
+        }
+
+        assertThat(exits).containsExactly(ExitCode.NOT_RUNNING.number());
     }
 
     @Test
@@ -78,7 +113,9 @@ class UpgradeTrial {
             restart(test, server);
 
             assertThat(place(test)).isEqualTo(server.name());
-            assertThat(test.webServerPid(server)).isEqualTo(pid);
+            assertThat(test.webServerPid(server))
+                    .as("the server's pid, after this log:%n%s", test.log(server))
+                    .isEqualTo(pid);
             assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
             movesAndFailsOver(test, server);
         }
