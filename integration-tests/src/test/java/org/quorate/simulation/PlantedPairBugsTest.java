@@ -138,6 +138,18 @@ class PlantedPairBugsTest {
                 .matches("NothingCrashes|" + TWO_LOGS))).as("the bug is found").isTrue();
     }
 
+    @Test
+    void aShotIsEarnedByAFailureDetectionThatWasJustLowered() {
+        var runs = LongStream.range(1, 6).mapToObj(step -> scenario(1,
+                List.of(new Trouble.Operation(at(0), Act.SLOWER, OWNER),
+                        new Trouble.Operation(at(1500), Act.FASTER, OWNER),
+                        new Trouble.Blackout(at(1500 + 20 * step), millis(4000)))))
+                .map(story -> ScenarioRunner.run(story, Trace.Reader.NOBODY));
+
+        assertThat(runs).allSatisfy(run -> assertThat(run.violation()).isEmpty())
+                .allMatch(run -> run.happenings().of(Warrant.FENCED) > 0);
+    }
+
     private static long outs(Scenario story, Seams seams) {
         return ScenarioRunner
                 .run(story.with(story.graces().with(GraceSetup.property("fencing-action", "off"))), seams,

@@ -3,7 +3,6 @@ package org.quorate.simulation.invariants;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.quorate.model.Configuration;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.simulation.world.Invariant;
 import org.quorate.simulation.world.Machine;
@@ -27,7 +26,9 @@ public final class ShotsAreEarned implements Invariant {
     @Override
     public void shoots(Machine machine, Machine target) {
         var configuration = machine.world().log().newest().configuration();
-        long leaseEnd = Math.max(0, machine.longestLease().confirmedUntil() - excess(machine, configuration));
+        // A node shoots by the failure-detection of its whole log, also if its last lease had another.
+        long leaseEnd = Math.max(0,
+                machine.longestLease().confirmedFrom() + Owners.timings(configuration).lease().toNanos());
         long grace = foundOffAt.getOrDefault(target, -1L) >= leaseEnd
                 ? 0
                 : Promise.beforeFencing(configuration);
@@ -45,15 +46,6 @@ public final class ShotsAreEarned implements Invariant {
                                 .noneMatch(List.of(machine.name(), target.name())::contains)
                                 || !Promise.isUnmanaged(configuration, id),
                         () -> machine + " shoots " + target + " while " + id + " is unmanaged"));
-    }
-
-    /** A lagging node has the lease of an older failure-detection, and shoots by that of its whole log. */
-    private static long excess(Machine machine, Configuration newest) {
-        var living = machine.daemon();
-        return living == null
-                ? 0
-                : Math.max(0, Owners.timings(living.state().configuration()).lease()
-                        .minus(Owners.timings(newest).lease()).toNanos());
     }
 
     /** A node that has not applied its peer's return is a majority by itself. */

@@ -9,6 +9,7 @@ public final class LongestLease {
 
     private final Set<Incarnation> holders = new HashSet<>();
     private long until = Long.MIN_VALUE;
+    private long confirmedFrom = Long.MIN_VALUE;
     private long confirmedUntil = Long.MIN_VALUE;
 
     void told(Incarnation holder, long end) {
@@ -16,8 +17,14 @@ public final class LongestLease {
         until = Math.max(until, end);
     }
 
-    void confirmed(long end) {
+    void confirmed(long start, long end) {
+        confirmedFrom = Math.max(confirmedFrom, start);
         confirmedUntil = Math.max(confirmedUntil, end);
+    }
+
+    /** The latest start of a lease that {@link #confirmedUntil} counts. */
+    public long confirmedFrom() {
+        return confirmedFrom;
     }
 
     /** Leaves out the leases of a sole voter, which say nothing about its peer. */
@@ -27,6 +34,7 @@ public final class LongestLease {
 
     /** The holders stay, because what they have sent may still arrive. */
     void forget() {
+        confirmedFrom = Long.MIN_VALUE;
         confirmedUntil = Long.MIN_VALUE;
         until = Long.MIN_VALUE;
     }

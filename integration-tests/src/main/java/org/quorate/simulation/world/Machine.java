@@ -345,11 +345,11 @@ public final class Machine {
         }
     }
 
-    /** Records the reported end of the lease in {@link LongestLease}. */
-    void recordLeaseEnd(Incarnation holder, long untilBoot) {
+    /** Records a reported lease in {@link LongestLease}. */
+    void recordLease(Incarnation holder, long fromBoot, long untilBoot) {
         longestLease.told(holder, clock.worldAt(untilBoot));
         if (daemon == null || !isSoleVoter(daemon)) {
-            longestLease.confirmed(clock.worldAt(untilBoot));
+            longestLease.confirmed(clock.worldAt(fromBoot), clock.worldAt(untilBoot));
         }
     }
 

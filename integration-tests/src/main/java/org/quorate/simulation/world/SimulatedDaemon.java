@@ -287,7 +287,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
     private void onMembershipEvent(MembershipEvent event) {
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
-                machine.recordLeaseEnd(mine, until);
+                machine.recordLease(mine, until - lease.toNanos(), until);
                 witness.renewed(until - lease.toNanos());
                 if (!isQuorate) {
                     isQuorate = true;
