@@ -7,6 +7,7 @@ import static org.quorate.state.Story.n;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.history.ActionWords;
@@ -49,6 +50,25 @@ class ReturnedOwnerPlanTest {
 
         assertThat(done).containsSubsequence("stop fs on n1", "demote disk on n1", "promote disk on n2",
                 "start fs on n2");
+    }
+
+    /** The instances of a globally unique clone can share a node, but not the one promotion. */
+    @Test
+    void anInstanceThatIsFoundOnThePromotionsOwnNodeLetsGoFirstToo() {
+        story.delete("db");
+        story.crm("primitive disk ocf:quorate:Dummy",
+                "clone disks disk meta promotable=true globally-unique=true clone-max=2 clone-node-max=2");
+        for (var node : List.of("n1", "n2", "n3")) {
+            story.ran(Story.probe(node, 1, "disk:0"), 7).ran(Story.probe(node, 1, "disk:1"), 7);
+        }
+        story.ran(Story.start("n2", 1, "disk:1"), 0).set("n2", "master-disk:1", "10");
+        story.adopt(Story.fresh(Story.promote("n2", 1, "disk:1")),
+                Story.fresh(Story.probe("n2", 1, "disk:0")));
+        story.ended(2, 1);
+
+        play();
+
+        assertThat(done).containsSubsequence("stop disk:0 on n2", "promote disk:1 on n2");
     }
 
     /** Decides after every result, and ends the actions that a node would begin, until none is left. */

@@ -7,6 +7,7 @@ import org.quorate.decision.actions.Draft;
 import org.quorate.decision.ordering.Edge;
 import org.quorate.decision.ordering.Followers;
 import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.OtherOwner;
@@ -29,8 +30,8 @@ final class AwaitedReleases {
                     && Claims.isExclusiveClaim(state, claim)) {
                 for (var other : OtherOwner.of(state, claim)) {
                     var node = other.owner().node();
-                    Predicate<Draft> isRelease = end -> releases(end, node);
-                    if (!other.owner().isLost() && !node.equals(claim.node())
+                    Predicate<Draft> isRelease = end -> releases(end, node, claim);
+                    if (!other.owner().isLost() && !isOfClaim(other.resource(), node, claim)
                             && all.stream().filter(isRelease)
                                     .noneMatch(
                                             end -> end.isCarried() && end.id().compareTo(draft.id()) < 0)) {
@@ -60,7 +61,13 @@ final class AwaitedReleases {
         return kept;
     }
 
-    private static boolean releases(Draft draft, NodeName node) {
-        return draft.work() instanceof Run run && run.node().equals(node) && run.bringsDown();
+    private static boolean releases(Draft draft, NodeName node, Run claim) {
+        return draft.work() instanceof Run run && run.node().equals(node) && run.bringsDown()
+                && !isOfClaim(run.resource(), node, claim);
+    }
+
+    /** What undoes the claim itself must follow it. Another instance on its node need not. */
+    private static boolean isOfClaim(ResourceId resource, NodeName node, Run claim) {
+        return resource.equals(claim.resource()) && node.equals(claim.node());
     }
 }
