@@ -138,6 +138,20 @@ class PlantedPairBugsTest {
                 .matches("NothingCrashes|" + TWO_LOGS))).as("the bug is found").isTrue();
     }
 
+    /** One node has the list of three replicas, and the other fences it without that list. */
+    @Test
+    void aNewcomerAndOneNodeOfThePairElectNobodyBeforeTheOtherHasStoredTheirList() {
+        var runs = LongStream.rangeClosed(1, 5).mapToObj(seed -> scenario(seed,
+                List.of(new Trouble.VoterComes(at(0), millis(400), new NodeName("n8")),
+                        new Trouble.Strike(at(30), millis(7000), Trouble.Target.ACTIVE,
+                                Trouble.Reaction.CUT_LOG),
+                        new Trouble.DaemonStopped(at(2000), millis(6000), OTHER))))
+                .map(story -> ScenarioRunner.run(story, Trace.Reader.NOBODY));
+
+        assertThat(runs).allSatisfy(run -> assertThat(run.violation()).isEmpty())
+                .anyMatch(run -> run.happenings().of(Warrant.FENCED) > 0);
+    }
+
     @Test
     void aShotIsEarnedByAFailureDetectionThatWasJustLowered() {
         var runs = LongStream.range(1, 6).mapToObj(step -> scenario(1,

@@ -58,7 +58,7 @@ class LeaderChangesTest {
         }
     }
 
-    /** A node of a pair whose log has no third replica concludes that its peer cannot commit without it. */
+    /** A node of a pair whose log has no third replica concludes that there is no majority without it. */
     @Test
     void aThirdReplicaMakesNoMajorityUntilBothOthersKnowOfIt(@TempDir Path data) throws IOException {
         var newcomer = new LogPeer(new NodeName("n3"), 1, FreePorts.next());
@@ -83,6 +83,13 @@ class LeaderChangesTest {
             assertThat(joining.getRaftConf().getPreviousPeers()).hasSize(2);
             await().during(Duration.ofSeconds(1)).until(() -> division.getRaftLog()
                     .getLastCommittedIndex() < joining.getRaftConf().getLogEntryIndex());
+
+            new LeaderChanges(marker(ONE), one, peers, client, () -> 1).resign();
+            RatisInternals.stand(joining);
+
+            await().atMost(LIMIT).until(() -> third.getId()
+                    .equals(division.getRaftStorage().getMetadataFile().getMetadata().getVotedFor()));
+            await().during(Duration.ofSeconds(1)).until(() -> !joining.getInfo().isLeader());
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,13 @@ public final class Disk {
         return configurations.lastKey();
     }
 
+    /** The replicas before the newest configuration entry; none if that is not in the log. */
+    Set<NodeName> formerPeers() {
+        return peersSince() > purged && entry(peersSince()).content() instanceof Entry.Peers(_, var former)
+                ? former
+                : Set.of();
+    }
+
     public SortedMap<NodeName, Integer> peersAt(long index) {
         var known = configurations.floorEntry(index);
         return known == null ? peers() : known.getValue();
@@ -125,7 +133,7 @@ public final class Disk {
 
     void add(Entry entry) {
         entries.add(entry);
-        if (entry.content() instanceof Entry.Peers(var peers)) {
+        if (entry.content() instanceof Entry.Peers(var peers, _)) {
             configurations.put(lastIndex(), peers);
         }
     }
@@ -146,7 +154,7 @@ public final class Disk {
         truncateFrom(last + 1);
         warrant = new WarrantRecord(last, command);
         term++;
-        add(new Entry(term, new Entry.Peers(new TreeMap<>(Map.of(self, number)))));
+        add(new Entry(term, new Entry.Peers(new TreeMap<>(Map.of(self, number)), peers().keySet())));
     }
 
     void truncateFrom(long index) {

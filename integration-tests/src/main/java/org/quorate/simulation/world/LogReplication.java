@@ -95,7 +95,7 @@ final class LogReplication {
         var added = new TreeMap<>(to);
         added.entrySet().removeAll(from.entrySet());
         if (added.isEmpty()) {
-            write(new Entry.Peers(to));
+            write(new Entry.Peers(to, disk.peers().keySet()));
             return;
         }
         var first = added.firstEntry();
@@ -179,7 +179,7 @@ final class LogReplication {
         if (comes != null && comes.name().equals(from)
                 && matched.getOrDefault(from, 0L) >= disk.lastIndex()) {
             newcomer = null;
-            write(new Entry.Peers(comes.peers()));
+            write(new Entry.Peers(comes.peers(), disk.peers().keySet()));
         }
     }
 

@@ -353,7 +353,7 @@ final class SimulatedReplica {
 
     /** Until a third replica is agreed, Ratis needs both of the former two. A pair relies on that. */
     boolean isMajority(Collection<NodeName> nodes) {
-        var former = disk.peersAt(disk.peersSince() - 1).keySet();
+        var former = disk.formerPeers();
         boolean growsFromTwo = former.size() == 2 && disk.peers().size() == 3
                 && disk.peersSince() > applier.committed();
         return isMajority(nodes.size()) && (!growsFromTwo || nodes.containsAll(former));
