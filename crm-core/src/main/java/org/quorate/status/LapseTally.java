@@ -40,11 +40,20 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      *
      * @param away for how many looks the node had been out of touch
      * @param ago the looks since then
+     * @param isFromLongTrouble whether the trouble was seen to last, and was not the daemon's own start
      */
-    public record Return(long away, long ago) {
+    public record Return(long away, long ago, boolean isFromLongTrouble) {
 
         Return aLookLater() {
-            return new Return(away, ago + 1);
+            return new Return(away, ago + 1, isFromLongTrouble);
+        }
+
+        /**
+         * Much can have happened in a long trouble. The peers tell of it only after they are back in touch
+         * themselves, and a lag shows only from one look to the next.
+         */
+        boolean awaitsNews() {
+            return isFromLongTrouble && ago < 2;
         }
 
         /**
@@ -62,7 +71,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      */
     public static LapseTally startedAt(Instant now) {
         return new LapseTally(Map.of(), -1, -1, new Seen(CATCHING_UP_LOOKS, now),
-                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0), now);
+                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0, false), now);
     }
 
     /** To be called once in {@link Look#INTERVAL}. */
@@ -112,7 +121,8 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
 
     /** Present if troubles that have followed each other have lasted together. */
     private Optional<Instant> troubledSince(Look look) {
-        if (outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch(due)) {
+        if ((outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch(due))
+                || lastReturn(look, due).awaitsNews()) {
             return Optional.of(outOfTouch.since());
         }
         for (var sign : shown(look)) {
@@ -128,7 +138,10 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
     /** The status is also asked for between two counted looks, so the return may not be counted yet. */
     private Return lastReturn(Look look, long dueIndex) {
         long away = outOfTouchUntil(look).looks();
-        return away > 0 && look.isInTouch(dueIndex) ? new Return(away, 0) : back;
+        boolean hasBeenInTouch = back.away() > 0;
+        return away > 0 && look.isInTouch(dueIndex)
+                ? new Return(away, 0, hasBeenInTouch && outOfTouch.looks() >= Look.PASSING_LOOKS)
+                : back;
     }
 
     /** A daemon that has stood still cannot know what the looks that it has missed would have shown. */

@@ -150,7 +150,7 @@ class LapsesTest {
         assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(3).level()).isEqualTo(Level.DEGRADED);
         hasDc = true;
-        assertThat(after(0).level()).isEqualTo(Level.OK);
+        assertThat(after(2).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
     }
 
@@ -159,9 +159,29 @@ class LapsesTest {
         blackout(6);
         applied.put(N1, 8L);
 
-        assertThat(after(3).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        for (int look = 0; look < 3; look++) {
+            assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        }
         assertThat(after(2).level()).isEqualTo(Level.DEGRADED);
         assertThat(after(1).problems()).containsExactly("node n2 lags behind the log");
+    }
+
+    /** A peer that has stopped its services meanwhile says so only once it has heard a majority. */
+    @Test
+    void aLongTroubleIsOverOnlyAfterAWholeLookInTouch() {
+        blackout(4);
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).level()).isEqualTo(Level.OK);
+        assertThat(alerts).isEmpty();
+    }
+
+    @Test
+    void aShortTroubleIsOverAtOnce() {
+        blackout(3);
+
+        assertThat(after(0).level()).isEqualTo(Level.OK);
     }
 
     @Test
@@ -275,7 +295,7 @@ class LapsesTest {
         assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
         hasDc = true;
-        assertThat(after(1).level()).isEqualTo(Level.OK);
+        assertThat(after(2).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
     }
 
