@@ -114,6 +114,19 @@ class EvidenceTest {
     }
 
     @Test
+    void aRunOnOlderCodeKeepsTheResultsOfPartsThatItDoesNotHave() throws IOException {
+        type("git worktree add -q --detach ../second");
+        type("printf '%s\\n' 'c | C holds. | new | --c |' 'd | D holds. | new | --d |' >>config/release.txt; "
+                + COMMIT
+                + "; bin/release c");
+
+        type("../second/bin/release a");
+
+        assertThat(page()).contains("2 of 4 parts", "`./verify --c` | passed",
+                "| d | D holds. | new | | not run |");
+    }
+
+    @Test
     void readmeGetsTheHeadlinesOnlyFromThePartThatHasWrittenThem() throws IOException {
         type("""
                 printf '%s\\n' top '<!-- compare: headlines -->' '' '| old |' '' '<!-- end -->' end >README.md
