@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
@@ -24,26 +25,35 @@ import org.quorate.scale.Variant;
 
 /**
  * Implements {@code ./verify --benchmark [SIZE|proportion]}. One table compares decision times with
- * {@code crm_simulate}. Another shows how they grow with cluster size.
+ * {@code crm_simulate}, and the run fails if a row of it misses a goal. Another shows how they grow with
+ * cluster size.
  */
 public final class Benchmark {
 
     private static final long SEED = 1;
     private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
+    private static final int LEAST_RATIO = 10;
+    /** Below this many resources, the start of the JVM outweighs the decision. */
+    private static final int LARGE = 500;
     private static final String HEAD = """
             Times are in ms. Load: %s.
             decision: the minimum processor time of one warm decision, including garbage collection.
             us/item: that time per resource, constraint, action or recorded operation.
             crm_simulate (--run --xml-file) and crm simulate (--input): whole processes that alternate up to
             7 times. Cells show minimum / median, of processor time and of elapsed time (clock).
-            ratio: crm_simulate / decision, in minimum processor time. The goal is 10 or more.
+            ratio: crm_simulate / decision, in minimum processor time. The goal is %d or more.
             process: crm simulate / crm_simulate, in minimum processor time and minimum elapsed time. The
-            goal is 1 or less from 16x500 up.
+            goal is 1 or less from %d resources up.
 
             | size | state | resources | constraints | actions | recorded | decision | us/item | \
             crm_simulate processor | \
-            crm_simulate clock | ratio | crm simulate processor | crm simulate clock | process |
-            |---|---|---|---|---|---|---|---|---|---|---|---|---|---|""";
+            crm_simulate clock | ratio | crm simulate processor | crm simulate clock | process | goals |
+            |---|---|---|---|---|---|---|---|---|---|---|---|---|---|---|""";
+
+    /** A row is not judged if {@code crm_simulate} gave no time. */
+    private enum Goals {
+        MET, MISSED, UNJUDGED
+    }
 
     private final PrintStream out;
     private final Path folder;
@@ -71,24 +81,27 @@ public final class Benchmark {
             System.exit(2);
         }
         var folder = Files.createDirectories(Path.of(words[0]));
-        new Benchmark(out, folder, Path.of(words[1])).run(sizes);
+        var met = new Benchmark(out, folder, Path.of(words[1])).meetsItsGoals(sizes);
         if (sizes.equals(Size.ALL)) {
             out.println();
             new Proportion(out).print(SEED);
         }
+        System.exit(met ? 0 : 1);
     }
 
-    private void run(List<Size> sizes) throws IOException, RunnerException {
+    private boolean meetsItsGoals(List<Size> sizes) throws IOException, RunnerException {
         if (!Files.isExecutable(PEER)) {
             out.println("No comparison: " + PEER + " is not installed (Debian: pacemaker-cli-utils).");
         }
-        out.println(HEAD.formatted(load()));
+        out.println(HEAD.formatted(load(), LEAST_RATIO, LARGE));
+        var met = true;
         for (var size : sizes) {
             for (var variant : Variant.values()) {
-                row(size, variant);
+                met &= row(size, variant) != Goals.MISSED;
             }
         }
         out.println("Load: " + load() + ".");
+        return met;
     }
 
     /** The load averages over 1, 5 and 15 minutes. */
@@ -99,7 +112,7 @@ public final class Benchmark {
                 : "not known";
     }
 
-    private void row(Size size, Variant variant) throws IOException, RunnerException {
+    private Goals row(Size size, Variant variant) throws IOException, RunnerException {
         var cib = ScaleCib.of(SEED, size, variant);
         var file = folder.resolve(size + "-" + variant.name().toLowerCase(Locale.ROOT) + ".xml");
         Files.write(file, CibXml.write(cib));
@@ -107,16 +120,27 @@ public final class Benchmark {
         var decision = decision(file);
         var duel = AlternatingRuns.of(program(PEER, "--run", "--xml-file", file.toString()),
                 program(crm, "simulate", "--input", file.toString()));
+        var ratio = least(duel.first(), Took::processor).map(peer -> peer / decision);
+        var goals = ratio.map(times -> times >= LEAST_RATIO && (size.resources() < LARGE || isNoSlower(duel))
+                ? Goals.MET
+                : Goals.MISSED).orElse(Goals.UNJUDGED);
         var cells = new ArrayList<>(List.of(size.toString(),
                 variant.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 Integer.toString(work.resources()), Integer.toString(work.constraints()),
                 Integer.toString(work.actions()), Integer.toString(work.recorded())));
         cells.addAll(List.of(text(decision), text(1000 * decision / work.items()),
                 text(duel.first(), Took::processor), text(duel.first(), Took::wall),
-                least(duel.first(), Took::processor).map(peer -> text(peer / decision)).orElse("-"),
+                text(ratio),
                 text(duel.second(), Took::processor), text(duel.second(), Took::wall),
-                process(duel, Took::processor) + ", " + process(duel, Took::wall)));
+                text(process(duel, Took::processor)) + ", " + text(process(duel, Took::wall)),
+                goals.name().toLowerCase(Locale.ROOT)));
         out.println("| " + String.join(" | ", cells) + " |");
+        return goals;
+    }
+
+    private static boolean isNoSlower(AlternatingRuns duel) {
+        return Stream.of(process(duel, Took::processor), process(duel, Took::wall))
+                .allMatch(share -> share.filter(value -> value <= 1).isPresent());
     }
 
     private static Optional<TimedCommand> program(Path program, String... words) {
@@ -142,9 +166,12 @@ public final class Benchmark {
         return AlternatingRuns.leastAndMedian(times, which).map(both -> both[0]);
     }
 
-    private static String process(AlternatingRuns duel, ToDoubleFunction<Took> which) {
-        return least(duel.second(), which)
-                .flatMap(own -> least(duel.first(), which).map(peer -> text(own / peer))).orElse("-");
+    private static Optional<Double> process(AlternatingRuns duel, ToDoubleFunction<Took> which) {
+        return least(duel.second(), which).flatMap(own -> least(duel.first(), which).map(peer -> own / peer));
+    }
+
+    private static String text(Optional<Double> value) {
+        return value.map(Benchmark::text).orElse("-");
     }
 
     private static String text(double value) {

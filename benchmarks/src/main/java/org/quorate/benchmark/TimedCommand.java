@@ -28,12 +28,12 @@ record TimedCommand(List<String> words) {
     record Took(double processor, double wall) {}
 
     /**
-     * Runs the program once; empty if it fails or times out. The processor time comes from the shell's
-     * {@code times}.
+     * Runs the program once; empty if it fails or times out. The processor time comes from bash's
+     * {@code times}. That of dash counts in steps of 10 ms, which is longer than the shortest runs.
      */
     Optional<Took> run() throws IOException {
-        var line = new ArrayList<>(List.of("timeout", Integer.toString(LIMIT_SECONDS), "sh", "-c",
-                "\"$@\" >/dev/null 2>&1 || exit 1; times", "sh"));
+        var line = new ArrayList<>(List.of("timeout", Integer.toString(LIMIT_SECONDS), "bash", "-c",
+                "\"$@\" >/dev/null 2>&1 || exit 1; LC_ALL=C; times", "bash"));
         line.addAll(words);
         var began = System.nanoTime();
         var process = new ProcessBuilder(line).redirectErrorStream(true).start();
