@@ -40,7 +40,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      *
      * @param away for how many looks the node had been out of touch
      * @param ago the looks since then
-     * @param isFromLongTrouble whether the trouble was seen to last, and was not the daemon's own start
+     * @param isFromLongTrouble whether the trouble was seen, has lasted, and was not the daemon's own start
      */
     public record Return(long away, long ago, boolean isFromLongTrouble) {
 
@@ -140,7 +140,7 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
         long away = outOfTouchUntil(look).looks();
         boolean hasBeenInTouch = back.away() > 0;
         return away > 0 && look.isInTouch(dueIndex)
-                ? new Return(away, 0, hasBeenInTouch && outOfTouch.looks() >= Look.PASSING_LOOKS)
+                ? new Return(away, 0, hasBeenInTouch && outOfTouch.looks() > 0 && away >= Look.PASSING_LOOKS)
                 : back;
     }
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
@@ -91,10 +90,14 @@ public record Look(NodeName self, ClusterState state, boolean isQuorate, boolean
      * something that the log does not know of.
      */
     Optional<NodeName> rejoining() {
-        return state.nodes().entrySet().stream()
-                .filter(node -> isMember(node.getKey()) && node.getValue().incarnation()
-                        .compareTo(reach.incarnations().getOrDefault(node.getKey(), Incarnation.NONE)) < 0)
-                .map(Map.Entry::getKey).findFirst();
+        return state.nodes().keySet().stream().filter(node -> isMember(node) && hasGivenUp(node)).findFirst();
+    }
+
+    /** A daemon that follows a crash asks under no incarnation until it has joined. */
+    private boolean hasGivenUp(NodeName node) {
+        var asked = reach.incarnations().get(node);
+        return asked != null
+                && (asked.equals(Incarnation.NONE) || state.incarnation(node).compareTo(asked) < 0);
     }
 
     /** The highest index that a member has applied. */

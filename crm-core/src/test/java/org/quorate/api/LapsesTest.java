@@ -185,6 +185,15 @@ class LapsesTest {
     }
 
     @Test
+    void aShortTroubleIsALongOneIfTheDaemonThenStandsStill() {
+        blackout(3);
+        now = now.plusSeconds(3);
+
+        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(2).level()).isEqualTo(Level.OK);
+    }
+
+    @Test
     void aLagCountsTheTroubleBeforeItAlsoIfThatHasEndedSinceTheLastLook() {
         blackout(6);
         hasDc = false;
@@ -238,6 +247,18 @@ class LapsesTest {
         incarnations.put(N2, new Incarnation(known.value() + 1));
 
         assertThat(after(0)).isEqualTo(new Assessment(Level.DEGRADED, List.of("node n2 is joining again")));
+    }
+
+    @Test
+    void aMemberWhoseNewDaemonCannotJoinIsNotHealthyAlsoWhileOnlyOthersHearIt() {
+        incarnations.put(N2, Incarnation.NONE);
+        assertThat(after(1).problems()).containsExactly("node n2 is joining again");
+
+        heard.putAll(Map.of(N2, Duration.ofSeconds(9), N3, Duration.ZERO));
+        hears.put(N3, List.of(N1, N2));
+
+        assertThat(after(1).problems()).containsExactly("node n2 is joining again");
+        assertThat(alerts).isEmpty();
     }
 
     @Test
