@@ -17,7 +17,6 @@ import org.quorate.decision.Scheduler;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Link;
 import org.quorate.membership.NodeName;
-import org.quorate.membership.Reach;
 import org.quorate.membership.Timings;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.environment.Network;
@@ -64,19 +63,12 @@ final class SimulatedVerdict implements ClusterView {
 
     private Look look() {
         var view = view();
-        var applied = new HashMap<NodeName, Long>();
-        for (var machine : daemon.machine().world().machines()) {
-            var peer = machine.daemon();
-            var silence = view.heard().heard().get(machine.name());
-            if (peer != null && (peer.equals(daemon)
-                    || (silence != null && silence.compareTo(Timings.DEFAULT.failureDetection()) < 0))) {
-                applied.put(machine.name(), peer.heartbeats().state().appliedIndex());
-            }
-        }
-        var failed = applied.keySet().stream().filter(peer -> cutFor.getOrDefault(peer, 0) > LOOKS_TO_FAIL)
+        var failed = view.heard().heard().entrySet().stream()
+                .filter(silence -> silence.getValue().compareTo(Timings.DEFAULT.failureDetection()) < 0)
+                .map(Map.Entry::getKey).filter(peer -> cutFor.getOrDefault(peer, 0) > LOOKS_TO_FAIL)
                 .map(peer -> new Link(peer, 0, ADDRESS, ADDRESS, Link.Passage.PASSES, Link.Passage.FAILS));
         return new Look(daemon.name(), state(), view.quorum().isQuorate(), view.dc().isPresent(),
-                view.heard(), new Reach(failed.toList(), applied, daemon.heartbeats().incarnations()), at());
+                view.heard(), daemon.heartbeats().reach(failed.toList()), at());
     }
 
     @Override

@@ -1,13 +1,18 @@
 package org.quorate.simulation.world;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Leadership;
+import org.quorate.membership.Link;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.Reach;
 import org.quorate.membership.Standings;
 import org.quorate.membership.Timings;
 import org.quorate.membership.lease.HeartbeatCore;
@@ -21,10 +26,15 @@ import org.quorate.simulation.scenario.Trouble;
 /** The heartbeats of one life: steps the core as {@code Heartbeats} does, on virtual time. */
 public final class SimulatedHeartbeats {
 
-    /** A datagram with the fields for replay protection. */
-    record Datagram(NodeName from, int fromLife, int toLife, long sequence, Message message) {}
+    /** A datagram with the number of the sender's replica, and the fields for replay protection. */
+    record Datagram(NodeName from, int number, int fromLife, int toLife, long sequence, Message message) {}
+
+    private record Replica(int number, long applied) {}
 
     private record Known(int life, long received) {}
+
+    private static final BinaryOperator<Replica> FURTHER = BinaryOperator
+            .maxBy(Comparator.comparingInt(Replica::number).thenComparingLong(Replica::applied));
 
     private final SimulatedDaemon daemon;
     private final Machine machine;
@@ -32,6 +42,7 @@ public final class SimulatedHeartbeats {
     private final Consumer<MembershipEvent> listener;
     private final SortedMap<NodeName, Known> peers = new TreeMap<>();
     private final Map<NodeName, Incarnation> incarnations = new TreeMap<>();
+    private final Map<NodeName, Replica> replicas = new TreeMap<>();
     private HeartbeatState state;
     private long wakeAt = Long.MAX_VALUE;
     private long sequence;
@@ -49,9 +60,12 @@ public final class SimulatedHeartbeats {
         return state;
     }
 
-    /** The incarnation in the last request for a lease that has arrived from each node. */
-    public Map<NodeName, Incarnation> incarnations() {
-        return Map.copyOf(incarnations);
+    /** What the nodes have said of themselves in their requests for a lease, beside these tested links. */
+    public Reach reach(List<Link> tested) {
+        var applied = new TreeMap<NodeName, Long>();
+        replicas.forEach((node, replica) -> applied.put(node, replica.applied()));
+        applied.put(machine.name(), state.appliedIndex());
+        return new Reach(tested, applied, incarnations);
     }
 
     boolean hasContact() {
@@ -92,6 +106,10 @@ public final class SimulatedHeartbeats {
         var message = machine.world().seams().received(daemon, datagram.from(), datagram.message());
         if (message instanceof Message.Renew renew) {
             incarnations.put(datagram.from(), renew.incarnation());
+            if (renew.appliedIndex() > 0) {
+                replicas.merge(datagram.from(), new Replica(datagram.number(), renew.appliedIndex()),
+                        FURTHER);
+            }
         }
         step(new HeartbeatEvent.Received(datagram.from(), message));
     }
@@ -154,8 +172,9 @@ public final class SimulatedHeartbeats {
             machine.world().troubleMaker().moment(Trouble.Moment.VOTER_CONFIRMS, machine);
         }
         var known = peers.get(to);
-        var datagram = new Datagram(machine.name(), daemon.life().number(), known == null ? 0 : known.life(),
-                ++sequence, machine.world().seams().sent(daemon, to, message));
+        var datagram = new Datagram(machine.name(), machine.disk().number, daemon.life().number(),
+                known == null ? 0 : known.life(), ++sequence,
+                machine.world().seams().sent(daemon, to, message));
         var world = machine.world();
         world.network().datagram(new Network.Way(machine.name(), to),
                 () -> world.machine(to).receive(datagram));
