@@ -76,10 +76,14 @@ public final class Services {
         return promoted.contains(resource);
     }
 
-    /** Starts the service. That does not reveal a promotion that an agent has falsely denied. */
+    /**
+     * Starts the service. That undoes no false denial of a promotion, or of processes that the guardian
+     * cannot find.
+     */
     void activate(ResourceId resource) {
-        active.merge(resource, Truth.HONEST,
-                (before, honest) -> promoted.contains(resource) ? before : honest);
+        if (active.get(resource) != Truth.DENIED || !(promoted.contains(resource) || hasEscaped(resource))) {
+            active.put(resource, Truth.HONEST);
+        }
         died.remove(resource);
         changed();
     }

@@ -144,6 +144,7 @@ final class SimulatedEffects {
         machine.world().begins(machine, action, call);
         executor.run(action, call, SimulatedAgentRun.Purpose.ORDERED, (outcome, took) -> {
             machine.world().ended(machine, call, outcome);
+            isolator.ended(call, outcome);
             scores.ended(call, outcome,
                     () -> daemon.loops().offer(new NodeEvent.ActionEnded(action, outcome, took)));
         });

@@ -8,7 +8,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.ResourceId;
 import org.quorate.node.NodeEvent;
@@ -102,6 +104,14 @@ final class SimulatedIsolator {
         soon(() -> daemon.offer(new NodeEvent.Examined(basedOn,
                 resources.stream().filter(this::isUnguarded)
                         .collect(Collectors.toCollection(TreeSet::new)))));
+    }
+
+    /** A start that finds its service running leaves no process that the guardian can find. */
+    void ended(AgentCall call, AgentOutcome outcome) {
+        var resource = new ResourceId(call.resource());
+        if (call.action() == AgentAction.START && outcome.code().isHealthy() && isUnguarded(resource)) {
+            daemon.offer(new NodeEvent.Escaped(resource));
+        }
     }
 
     private boolean isUnguarded(ResourceId resource) {
