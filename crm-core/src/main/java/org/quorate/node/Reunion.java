@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.Hold;
+import org.quorate.node.isolation.LogVerdict;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
@@ -84,7 +85,7 @@ final class Reunion {
     /**
      * Announces what runs here once another node is known not to have it. Neighbours may point to that one.
      * A lost node that returns is about to stop its instance, so its clients are called over before that.
-     * That node announces nothing itself, nor does a new daemon that is still reading the log.
+     * No node announces what the log has given away, nor does a new daemon that is still reading the log.
      */
     static void announce(NodeStep step, ClusterState before) {
         var after = step.cluster();
@@ -97,7 +98,8 @@ final class Reunion {
                     && others(step).anyMatch(other -> wasLost(before, other.getKey()) || (isStopped(after, id,
                             other.getKey())
                             && (!isStopped(before, id, other.getKey()) || hasRejoined(before, other))))
-                    && Stopgaps.isAtLeastOne(after.configuration(), id)) {
+                    && Stopgaps.isAtLeastOne(after.configuration(), id)
+                    && LogVerdict.givenAway(step.state.holdings(), id, hold).isEmpty()) {
                 step.add(new NodeEffect.Announce(id));
             }
         });

@@ -61,12 +61,14 @@ public final class Excuses {
         world.cib().family(resource).forEach(member -> broken.add(new Service(machine, member)));
     }
 
-    void begins(Machine machine, AgentCall call) {
+    /** A node that serves by itself takes nothing back from the log, even if the log has seen it join. */
+    void begins(Machine machine, AgentCall call, boolean isPrivate) {
+        mayMove |= isPrivate && call.action() == AgentAction.START;
         if (call.action() == AgentAction.START || world.isClaim(call)) {
             var service = new Service(machine, new ResourceId(call.resource()));
             broken.remove(service);
             var known = world.log().newest().nodes().get(machine.name());
-            if (known != null && known.isMember()) {
+            if (!isPrivate && known != null && known.isMember()) {
                 givenAway.remove(service);
             }
         }

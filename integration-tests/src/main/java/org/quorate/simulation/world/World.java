@@ -298,10 +298,7 @@ public final class World {
 
     void begins(Machine machine, ActionId action, AgentCall call) {
         invariants.forEach(invariant -> invariant.begins(machine, action, call));
-        excuses.begins(machine, call);
-        if (action.transition() >= FIRST_PRIVATE_TRANSITION && call.action() == AgentAction.START) {
-            excuses.asked();
-        }
+        excuses.begins(machine, call, action.transition() >= FIRST_PRIVATE_TRANSITION);
         if (activates(call)) {
             troubleMaker.moment(Moment.STARTS, machine);
         }
