@@ -85,6 +85,31 @@ class EvidenceTest {
     }
 
     @Test
+    void aFailedPartSaysWhatBrokeAndHowToRepeatIt() throws IOException {
+        type("""
+                cat >../meanwhile--a <<'END'
+                printf '%s\\n' 'No harm: ip ended' 'Repeat: ./verify --storm 0 --from 7' '== seed 8: late' \\
+                    'replay: ./verify --replay 8'; seq 20
+                END
+                touch ../fails--a; bin/release a""");
+
+        assertThat(page()).contains("No harm: ip ended", "Repeat: ./verify --storm 0 --from 7",
+                "== seed 8: late", "replay: ./verify --replay 8");
+    }
+
+    @Test
+    void aFailedPartGetsNewSeedsOnlyAfterItHasPassedWithItsOwn() throws IOException {
+        type("echo 'a | A holds. | small | --a --from SEED' >config/release.txt; " + COMMIT
+                + "; touch ../fails--a; bin/release; rm -r target ../fails--a"
+                + "; sed -i 's/--from [0-9]*/--from 7/' docs/reference/evidence.md; bin/release");
+        assertThat(page()).contains("`./verify --a --from 7` | passed");
+
+        type("bin/release a");
+
+        assertThat(page()).containsPattern("--from \\d{16}` \\| passed");
+    }
+
+    @Test
     void aNamedPartIsRepeatedAndANewVersionBeginsAnew() throws IOException {
         type("bin/release; bin/release b; sed -i s/1.0.0/1.0.1/ pom.xml; " + COMMIT + "; bin/release a");
 
