@@ -13,6 +13,7 @@ import org.quorate.simulation.world.World;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.NodeStatus.Presence;
 
 /** After the faults, every voter is a member and every resource that should run is running. */
 public final class EverythingRuns implements Invariant {
@@ -31,6 +32,8 @@ public final class EverythingRuns implements Invariant {
         var state = world.log().newest();
         require(world.voterAdmin().isIdle() && state.voters().haveSettled(),
                 () -> "a change of voters has not finished: " + state.voters());
+        require(state.nodes().values().stream().noneMatch(node -> node.presence() == Presence.LEAVING),
+                () -> "a node has not finished leaving: " + state.nodes());
         requireServices(world);
     }
 
@@ -66,8 +69,7 @@ public final class EverythingRuns implements Invariant {
         var state = world.log().newest();
         var instances = state.configuration().instances().stream().map(Resource::id)
                 .filter(ResourceId::isInstance).toList();
-        long nodes = state.nodes().values().stream()
-                .filter(node -> node.isMember() && node.traits().kind() == Kind.NODE).count();
+        long nodes = world.machines().stream().filter(machine -> isHost(state, machine)).count();
         long wanted = instances.stream().anyMatch(id -> isStopped(state, id))
                 ? 0
                 : Math.min(instances.size(), nodes);
@@ -79,6 +81,14 @@ public final class EverythingRuns implements Invariant {
         require(running.size() == wanted && promoted.size() == Math.min(wanted, 1),
                 () -> "of " + instances + " these run: " + running + ", wanted " + wanted
                         + ", and these are promoted: " + promoted);
+    }
+
+    /** A leaving node that has stopped its instances may stay a few seconds, only to vote. */
+    private static boolean isHost(ClusterState state, Machine machine) {
+        var node = state.nodes().get(machine.name());
+        return node != null && node.isMember() && node.traits().kind() == Kind.NODE
+                && (node.presence() != Presence.LEAVING
+                        || machine.services().active().keySet().stream().anyMatch(ResourceId::isInstance));
     }
 
     static boolean isStopped(ClusterState state, ResourceId id) {
