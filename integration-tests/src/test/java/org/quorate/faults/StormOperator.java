@@ -205,11 +205,19 @@ final class StormOperator {
         cluster.powerOn(node);
     }
 
-    /** A fenced pair must go on by itself, unless the node that is left has rebooted and may not shoot. */
+    /** A fenced pair must go on by itself, unless the node that is left has a reason not to shoot. */
     private boolean needsForcedQuorum() {
         var status = cluster.call(desk(), patience, "/v1/status").text();
         return round.shape().isPair() && status.contains("force-quorum")
-                && (!round.shape().canFence() || status.contains("has left or was restarted"));
+                && (!round.shape().canFence() || status.contains("has left or was restarted")
+                        || isTruceOrdered(status));
+    }
+
+    /** Whether the node holds its fire because of this round's chore (docs/design/pair.md). */
+    private boolean isTruceOrdered(String status) {
+        return (chore.kind() == Chore.Kind.MAINTENANCE && status.contains("during maintenance"))
+                || (chore.is(Chore.Kind.STANDBY, desk().name())
+                        && status.contains("fences nobody in standby"));
     }
 
     /** The voters change one at a time, and the newcomer cannot be added while a voter is refused. */
