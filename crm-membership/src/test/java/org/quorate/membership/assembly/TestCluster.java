@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
@@ -28,6 +30,7 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.Timings;
 import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
+import org.slf4j.LoggerFactory;
 
 /** A cluster in one process, on loopback with ports of its own. */
 final class TestCluster implements AutoCloseable {
@@ -145,8 +148,17 @@ final class TestCluster implements AutoCloseable {
         node.membership().close();
     }
 
+    /** A replica that does not close is stuck, and only its threads can tell where. */
     @Override
     public void close() {
+        var report = CompletableFuture.runAsync(TestCluster::logThreads,
+                CompletableFuture.delayedExecutor(LIMIT.toSeconds(), TimeUnit.SECONDS));
         running.values().parallelStream().map(Node::membership).forEach(Membership::close);
+        report.cancel(false);
+    }
+
+    private static void logThreads() {
+        Thread.getAllStackTraces().forEach((thread, frames) -> LoggerFactory.getLogger(TestCluster.class)
+                .warn("{} {} {}", thread, thread.getState(), Arrays.toString(frames)));
     }
 }
