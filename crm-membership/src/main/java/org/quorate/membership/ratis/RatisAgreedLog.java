@@ -115,6 +115,7 @@ public final class RatisAgreedLog implements LogControl {
             var server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))
                     .setGroup(RaftPeers.beginning(settings, marker))
                     .setProperties(properties).setParameters(parameters)
+                    .setThreadGroup(new ReplicaThreads(marker.peerId(), machine::isClosing))
                     .setStateMachineRegistry(_ -> machine).setOption(RaftStorage.StartupOption.RECOVER)
                     .build();
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
