@@ -27,19 +27,19 @@ class LaggingReturnTest {
 
     private static final int TIMINGS = 20;
 
-    private final List<Result> runs = LongStream.rangeClosed(1, TIMINGS)
+    private static final List<Result> RUNS = LongStream.rangeClosed(1, TIMINGS)
             .mapToObj(timing -> ScenarioRunner.run(story().timedBy(timing), Trace.Reader.SOMEBODY)).toList();
 
     @Test
     void anAddressThatItHasRestartedByItselfMayStillBeTakenFromIt() {
-        assertThat(runs).allSatisfy(run -> assertThat(run.violation()).isEmpty())
+        assertThat(RUNS).allSatisfy(run -> assertThat(run.violation()).isEmpty())
                 .anySatisfy(run -> assertThat(run.trace())
                         .anyMatch(line -> line.matches(".* n2 +without a majority: start_0 resource=ip.*")));
     }
 
     @Test
     void itCallsNoClientToTheAddressThatItIsAboutToGiveUp() {
-        var givenAway = runs.stream().map(Result::trace).filter(trace -> trace.stream()
+        var givenAway = RUNS.stream().map(Result::trace).filter(trace -> trace.stream()
                 .anyMatch(line -> line.matches(".* n2 +isolating resources=\\[db, ip] .*given them.*")));
 
         assertThat(givenAway).isNotEmpty().allSatisfy(
