@@ -186,13 +186,23 @@ final class LogFiles {
         return snapshots.isEmpty() ? -1 : snapshots.getLast().index();
     }
 
+    /** The open segment, if it ends before the newest snapshot does. */
+    Optional<Path> overtakenSegment() throws IOException {
+        if (segments.isEmpty() || segments.getLast().first() > snapshotIndex()) {
+            return Optional.empty();
+        }
+        var newest = segments.getLast();
+        return newest.isOpen() && end(newest) < snapshotIndex()
+                ? Optional.of(newest.path().getPath())
+                : Optional.empty();
+    }
+
+    private static long end(Segment segment) throws IOException {
+        return segment.first() + entries(segment) - 1;
+    }
+
     /** Index of the last entry that is in the log or in a snapshot. */
     long last() throws IOException {
-        long last = snapshotIndex();
-        if (!segments.isEmpty()) {
-            var newest = segments.getLast();
-            last = Math.max(last, newest.first() + entries(newest) - 1);
-        }
-        return last;
+        return segments.isEmpty() ? snapshotIndex() : Math.max(snapshotIndex(), end(segments.getLast()));
     }
 }

@@ -29,9 +29,14 @@ final class PeersFile {
      * here and in the log, the one with the highest index counts.
      */
     void reduceTo(RaftPeer sole, long last) throws IOException {
-        DurableFile.replace(file, LogEntryProto.newBuilder().setIndex(last + 1)
+        store(LogEntryProto.newBuilder().setIndex(last + 1)
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(sole.getRaftPeerProto()))
-                .build().toByteArray());
+                .build());
+    }
+
+    /** Returns when that list of replicas is on disk. */
+    void store(LogEntryProto entry) throws IOException {
+        DurableFile.replace(file, entry.toByteArray());
     }
 
     /** Records the expected content, which Ratis has just written. */
@@ -43,7 +48,7 @@ final class PeersFile {
     void repairIfDamaged() throws IOException {
         var entry = newest;
         if (entry != null && !isWhole()) {
-            DurableFile.replace(file, entry.toByteArray());
+            store(entry);
         }
     }
 

@@ -38,6 +38,12 @@ final class SnapshotOverEntries {
             // The snapshot's entry is committed, so this one and all after it never will be.
             truncate(log, end.getIndex());
         }
+        if (wouldBeTaken && chunk.getSnapshotChunk().getDone()
+                && chunk.hasLastRaftConfigurationLogEntryProto()) {
+            // Ratis stores the peers after the snapshot. A crash in between would keep the former ones.
+            new PeersFile(replica.getRaftStorage().getStorageDir().getCurrentDir().toPath())
+                    .store(chunk.getLastRaftConfigurationLogEntryProto());
+        }
         return replica.getRaftServer().installSnapshot(chunk);
     }
 

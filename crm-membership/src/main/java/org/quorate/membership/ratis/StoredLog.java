@@ -11,6 +11,7 @@ import org.quorate.membership.KnownLinks;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.heartbeat.AddressBook;
 import org.quorate.membership.setup.Advice;
+import org.quorate.membership.setup.DurableFile;
 import org.quorate.membership.setup.VoterMarker;
 
 /**
@@ -39,10 +40,24 @@ public record StoredLog(VoterMarker marker, long last) {
             if (!TermFile.isWhole(meta)) {
                 TermFile.repair(meta, LogFiles.in(group).lastTerm());
             }
+            removeOvertakenSegment(group);
             return new StoredLog(marker, last);
         } catch (IOException e) {
             throw new LogStartFailed("the log cannot be read or repaired", group.toString(),
                     String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * A crash just after a snapshot has arrived leaves a log that ends before it. Ratis then purges only the
+     * closed segments. With the open one left, it would vote as if it lacked the snapshot's entries, and
+     * could append no entry.
+     */
+    private static void removeOvertakenSegment(Path group) throws IOException {
+        var segment = LogFiles.in(group).overtakenSegment();
+        if (segment.isPresent()) {
+            Files.delete(segment.get());
+            DurableFile.force(group.resolve("current"));
         }
     }
 

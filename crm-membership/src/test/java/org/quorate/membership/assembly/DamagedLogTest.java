@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
@@ -26,6 +29,7 @@ import org.quorate.membership.Submission;
 class DamagedLogTest {
 
     private static final NodeName N1 = new NodeName("n1");
+    private static final NodeName N2 = new NodeName("n2");
     private static final int HEADER = 8;
     /** Enough entries for a snapshot and a purge: see RaftOptions. */
     private static final int MANY = 1200;
@@ -75,7 +79,11 @@ class DamagedLogTest {
     }
 
     private List<Path> find(String pattern) throws IOException {
-        try (var files = Files.walk(cluster.dataFolder(N1))) {
+        return find(cluster.dataFolder(N1), pattern);
+    }
+
+    private static List<Path> find(Path data, String pattern) throws IOException {
+        try (var files = Files.walk(data)) {
             var found = new ArrayList<>(
                     files.filter(file -> file.getFileName().toString().matches(pattern)).toList());
             found.sort((one, other) -> Long.compare(number(one), number(other)));
@@ -303,6 +311,64 @@ class DamagedLogTest {
         Files.write(log, torn);
 
         startsWith(5);
+    }
+
+    /** The snapshot of a clean stop, or of a log at rest, holds all that the node has applied. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n1 n2 n3"})
+    void aLogThatEndsBeforeItsSnapshotHasLostNothing(String nodes) throws IOException, LogStartFailed {
+        cluster = new TestCluster(folder, nodes.split(" ", -1)).insecure().startAll();
+        agreeEverywhere("first");
+        agreeEverywhere("cut off");
+        var before = cluster.node("n1").state().lines();
+        stopWithSnapshot(N1);
+        DiskEdits.truncate(open(), Math.max(HEADER, text(open()).indexOf("cut off")));
+
+        cluster.start("n1");
+        agreeEverywhere("later");
+        cluster.crash(cluster.node("n1"));
+        cluster.start("n1");
+        agreeEverywhere("last");
+
+        assertThat(cluster.node("n1").state().lines()).containsSequence(before).contains("later", "last");
+    }
+
+    /** Ratis renames a received snapshot first, and purges the older log afterwards. */
+    @Test
+    void aCrashJustAfterASnapshotHasArrivedDoesNoHarm() throws IOException, LogStartFailed {
+        cluster = new TestCluster(folder, "n1", "n2", "n3").insecure().startAll();
+        agreeEverywhere("first");
+        cluster.close(cluster.node("n1"));
+        agreeEverywhere("missed");
+        var sent = stopWithSnapshot(N2).resolveSibling("");
+        var own = cluster.dataFolder(N1).resolve(cluster.dataFolder(N2).relativize(sent));
+        DiskEdits.delete(own);
+        DiskEdits.copy(sent, own);
+
+        cluster.start("n1");
+        agreeEverywhere("later");
+
+        assertThat(cluster.node("n1").state().lines()).containsSubsequence("first", "missed", "later");
+    }
+
+    /** Returns the snapshot of all that the node has applied. A stop does not wait long for one. */
+    private Path stopWithSnapshot(NodeName name) {
+        var data = cluster.dataFolder(name);
+        return await().atMost(TestCluster.LIMIT).pollInSameThread().until(() -> {
+            cluster.close(cluster.running.containsKey(name)
+                    ? cluster.node(name.value())
+                    : cluster.start(name.value()));
+            long applied = ByteBuffer.wrap(Files.readAllBytes(data.resolve("applied"))).getLong();
+            return find(data, "snapshot\\.[0-9]+_" + applied);
+        }, found -> !found.isEmpty()).getFirst();
+    }
+
+    private void agreeEverywhere(String line) {
+        await().atMost(TestCluster.LIMIT)
+                .until(() -> cluster.leader().submit(line) instanceof Submission.Agreed);
+        await().atMost(TestCluster.LIMIT).until(
+                () -> cluster.running.values().stream()
+                        .allMatch(node -> node.state().lines().contains(line)));
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroup;
@@ -71,6 +72,14 @@ final class LoneFollower {
         return RaftRpcRequestProto.newBuilder().setRequestorId(leader.getId().toByteString())
                 .setReplyId(follower.getId().toByteString())
                 .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group.getGroupId())).build();
+    }
+
+    /** The entry that lists the two peers. */
+    LogEntryProto peers(long term, long index) {
+        return LogEntryProto.newBuilder().setTerm(term).setIndex(index)
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder()
+                        .addPeers(follower.getRaftPeerProto()).addPeers(leader.getRaftPeerProto()))
+                .build();
     }
 
     /** Entries that follow one of the same term. None is committed. */

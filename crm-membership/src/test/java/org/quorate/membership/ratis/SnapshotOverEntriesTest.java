@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -43,11 +46,26 @@ class SnapshotOverEntriesTest {
 
         private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
         private volatile CompletableFuture<Void> written = CompletableFuture.allOf();
+        private Path peersFile = Path.of("");
+        private volatile byte[] peersBeforeTheSnapshot = {};
 
         @Override
         public void initialize(RaftServer raft, RaftGroupId group, RaftStorage storage) throws IOException {
             super.initialize(raft, group, storage);
             snapshots.init(storage);
+            peersFile = storage.getStorageDir().getCurrentDir().toPath().resolve("raft-meta.conf");
+        }
+
+        /** Ratis calls this just before it renames the received snapshot. */
+        @Override
+        public void pause() {
+            try {
+                peersBeforeTheSnapshot = Files.exists(peersFile)
+                        ? Files.readAllBytes(peersFile)
+                        : new byte[0];
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
 
         @Override
@@ -95,6 +113,16 @@ class SnapshotOverEntriesTest {
         assertThat(voter.logOf(server).getTermIndex(INDEX)).isIn(null, TermIndex.valueOf(term, INDEX));
     }
 
+    /** A crash between the two would leave a voter that counts its majority among the former peers. */
+    @Test
+    void thePeersOfASnapshotAreStoredBeforeItIs() throws Exception {
+        append(1, 0, 3);
+
+        install(1);
+
+        assertThat(LogEntryProto.parseFrom(machine.peersBeforeTheSnapshot)).isEqualTo(voter.peers(1, INDEX));
+    }
+
     @Test
     void aSnapshotIsRefusedWhileEntriesAreBeingWritten() throws Exception {
         machine.written = new CompletableFuture<>();
@@ -115,7 +143,7 @@ class SnapshotOverEntriesTest {
                 .setData(ByteString.copyFrom(state))
                 .setFileDigest(ByteString.copyFrom(MD5FileUtil.newMD5().digest(state)));
         var request = InstallSnapshotRequestProto.newBuilder().setServerRequest(voter.fromLeader())
-                .setLeaderTerm(term)
+                .setLeaderTerm(term).setLastRaftConfigurationLogEntryProto(voter.peers(term, INDEX))
                 .setSnapshotChunk(SnapshotChunkProto.newBuilder().setRequestId("1").setDone(true)
                         .setTermIndex(TermIndex.valueOf(term, INDEX).toProto()).addFileChunks(file));
         return InstallSnapshotReplyProto.parseFrom(new PeerRequests(server).behind(_ -> Optional.empty())
