@@ -2,11 +2,13 @@ package org.quorate.faults;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Optional;
 
 /** Damage to the files of a log while its daemon is down. */
 enum Damage {
@@ -18,6 +20,8 @@ enum Damage {
     private static final String SNAPSHOT = "snapshot\\.[0-9]+_[0-9]+";
     private static final int HEADER = 8;
     private static final int PART = 20;
+    /** Far more entries than a node can have stored without having applied them. */
+    private static final int LEAST_APPLIED = 20;
 
     /** Whether a snapshot must exist. A daemon writes one when it stops. */
     boolean needsSnapshot() {
@@ -27,6 +31,21 @@ enum Damage {
     /** A torn entry was never acknowledged, so nothing is lost. */
     boolean isHarmless() {
         return this == TORN_END;
+    }
+
+    /**
+     * Whether damage to the second half of the log would cost the node something that it has applied. It
+     * would not if a snapshot holds all of that, or if the segment has only just begun.
+     */
+    static boolean isLogNeeded(Path data) throws IOException {
+        long applied = ByteBuffer.wrap(Files.readAllBytes(data.resolve("applied"))).getLong();
+        try {
+            return find(data, SNAPSHOT + "|" + OPEN_SEGMENT)
+                    .filter(kept -> applied - number(kept) >= LEAST_APPLIED).isPresent();
+        } catch (UncheckedIOException _) {
+            // A running daemon has just renamed a file.
+            return false;
+        }
     }
 
     void todo(Path data) throws IOException {
@@ -54,10 +73,13 @@ enum Damage {
     }
 
     private static Path newest(Path folder, String pattern) throws IOException {
+        return find(folder, pattern).orElseThrow(() -> new IOException("no " + pattern + " in " + folder));
+    }
+
+    private static Optional<Path> find(Path folder, String pattern) throws IOException {
         try (var files = Files.walk(folder)) {
             return files.filter(file -> String.valueOf(file.getFileName()).matches(pattern))
-                    .max(Comparator.comparingLong(Damage::number))
-                    .orElseThrow(() -> new IOException("no " + pattern + " in " + folder));
+                    .max(Comparator.comparingLong(Damage::number));
         }
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.faults;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
@@ -49,19 +50,39 @@ sealed interface DiskFault extends Fault {
     /** The daemon finds damaged files when it starts. */
     record Damaged(Damage damage) implements DiskFault {
 
+        private static final int KILLS = 3;
+
         @Override
         public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
+            var data = victim.seenFromHere(test.cluster().folder(victim)).resolve("data");
             if (damage.needsSnapshot()) {
                 test.crm(victim, "cluster", "stop");
                 test.cluster().daemon(victim).waitFor(REFUSED);
+                StoppedDaemon.kill(test, victim);
+            } else {
+                killWhileItNeedsItsLog(test, victim, data);
             }
-            StoppedDaemon.kill(test, victim);
-            damage.todo(victim.seenFromHere(test.cluster().folder(victim)).resolve("data"));
+            damage.todo(data);
             if (damage.isHarmless()) {
                 test.startDaemon(victim);
             } else {
                 StoppedDaemon.mustRefuse(test, victim);
             }
+        }
+
+        /** The writer supplies the entries. A snapshot may still be completed just before the kill. */
+        private static void killWhileItNeedsItsLog(ClusterUnderTest test, LabNode victim, Path data)
+                throws IOException {
+            for (int attempt = 0; attempt < KILLS; attempt++) {
+                test.await("the node has applied entries that only its log holds", ClusterUnderTest.RECOVERY,
+                        () -> Damage.isLogNeeded(data));
+                StoppedDaemon.kill(test, victim);
+                if (Damage.isLogNeeded(data)) {
+                    return;
+                }
+                test.mend();
+            }
+            throw new AssertionError("a snapshot came just before each of " + KILLS + " kills");
         }
 
         @Override

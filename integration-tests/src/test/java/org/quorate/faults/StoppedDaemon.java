@@ -33,9 +33,9 @@ final class StoppedDaemon {
             said = test.log(node).length();
             exit = test.startDaemon(node).waitFor(ClusterUnderTest.RECOVERY);
         }
-        assertThat(exit).as("refuses to run").hasValue(1);
-        assertThat(test.log(node).substring(said).lines())
-                .filteredOn(line -> line.startsWith("quorated: ")).as("what to do").singleElement().asString()
-                .contains("crm cluster replace", "quorated rejoin");
+        var words = test.log(node).substring(said);
+        assertThat(exit).as("%s refuses to run; it said:%n%s", node.name(), words).hasValue(1);
+        assertThat(words.lines()).filteredOn(line -> line.startsWith("quorated: ")).as("what to do")
+                .singleElement().asString().contains("crm cluster replace", "quorated rejoin");
     }
 }
