@@ -351,6 +351,29 @@ class DamagedLogTest {
         assertThat(cluster.node("n1").state().lines()).containsSubsequence("first", "missed", "later");
     }
 
+    @Test
+    void closedSegmentsThatEndBeforeTheSnapshotArePurgedToo() throws IOException, LogStartFailed {
+        crashAfter(FEW);
+        var current = open().resolveSibling("");
+        var old = folder.resolve("old");
+        DiskEdits.copy(current, old);
+        cluster.start("n1");
+        agreeEverywhere("later");
+        stopWithSnapshot(N1);
+        for (var segment : find("log_.*")) {
+            Files.delete(segment);
+        }
+        for (var segment : find(old, "log_.*")) {
+            Files.copy(segment, current.resolve(segment.getFileName()));
+        }
+
+        cluster.start("n1");
+        agreeEverywhere("last");
+
+        assertThat(cluster.node("n1").state().lines()).hasSizeGreaterThan(FEW).contains("later", "last");
+        assertThat(find("log_0-.*")).isEmpty();
+    }
+
     /** Returns the snapshot of all that the node has applied. A stop does not wait long for one. */
     private Path stopWithSnapshot(NodeName name) {
         var data = cluster.dataFolder(name);
