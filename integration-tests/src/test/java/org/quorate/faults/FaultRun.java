@@ -27,8 +27,8 @@ final class FaultRun implements AutoCloseable {
 
     /** A command that was cut off gives up after a minute. */
     private static final Duration PROCEDURE_END = Duration.ofSeconds(90);
-    /** Tolerance: the time is taken before the fault is injected, and test timing is inexact. */
-    private static final Duration SEEN_LATE = Duration.ofMillis(200);
+    /** Tolerance for the inexact timing of a test. */
+    private static final Duration SEEN_LATE = Duration.ofMillis(100);
     /** Tolerance for the first trace line: the canary writes every 3 ms, and older lines are deleted. */
     private static final Duration FIRST_SIGN = Duration.ofMillis(10);
     private static final Duration CLEAN_UP = Duration.ofSeconds(30);
@@ -86,6 +86,7 @@ final class FaultRun implements AutoCloseable {
         var victims = victims(scenario.victim());
         scenario.procedure().prepare(test, victims.getFirst());
         long struck;
+        long inForce;
         var writer = Writer.start(test.cluster());
         try (writer) {
             var procedure = CompletableFuture.runAsync(() -> begin(scenario, victims.getFirst()),
@@ -93,6 +94,7 @@ final class FaultRun implements AutoCloseable {
             Lasting.atLeast(scenario.delay());
             struck = System.nanoTime();
             onEach(victims, victim -> scenario.fault().strike(test, victim));
+            inForce = System.nanoTime();
             Lasting.atLeast(scenario.hold());
             onEach(victims, victim -> scenario.fault().heal(test, victim));
             procedure.get(PROCEDURE_END.toMillis(), TimeUnit.MILLISECONDS);
@@ -101,7 +103,8 @@ final class FaultRun implements AutoCloseable {
         var runs = runs();
         assertThat(Running.overlaps(runs)).as("two at a time in %s", scenario).isEmpty();
         if (scenario.isStoppedDaemonOf(FaultScenario.Victim.ACTIVE) && !isPair(test)) {
-            checkPausedDaemon(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck));
+            checkPausedDaemon(victims.getFirst(), runs, TimeUnit.NANOSECONDS.toMicros(struck),
+                    TimeUnit.NANOSECONDS.toMicros(inForce));
         }
         checkWrites(writer);
         return scenario.procedure() == Procedure.START
@@ -111,14 +114,16 @@ final class FaultRun implements AutoCloseable {
 
     /**
      * Checks a node whose daemon was paused. Its canary must have ended within lease and budget, without the
-     * daemon's help. Neither that daemon nor its successor may have started another.
+     * daemon's help. Neither that daemon nor its successor may have started another. The signal has arrived
+     * between {@code struck} and {@code inForce}, which are far apart on a busy machine.
      */
-    private static void checkPausedDaemon(LabNode victim, List<Running> runs, long struck) {
+    private static void checkPausedDaemon(LabNode victim, List<Running> runs, long struck, long inForce) {
         var limit = Timings.from(ClusterUnderTest.DETECTION);
-        long last = struck + TimeUnit.NANOSECONDS.toMicros(
+        long last = inForce + TimeUnit.NANOSECONDS.toMicros(
                 limit.lease().plus(limit.isolationBudget()).plus(SEEN_LATE).toNanos());
         assertThat(runs).filteredOn(run -> run.node().equals(victim.name()))
-                .allSatisfy(run -> assertThat(run.until()).as("%s, stopped at %d", run, struck)
+                .allSatisfy(run -> assertThat(run.until())
+                        .as("%s, stopped between %d and %d", run, struck, inForce)
                         .isLessThanOrEqualTo(last))
                 .allSatisfy(run -> assertThat(run.from()).as("%s, stopped at %d", run, struck)
                         .isLessThan(struck + TimeUnit.NANOSECONDS.toMicros(FIRST_SIGN.toNanos())));
