@@ -16,19 +16,20 @@ import org.quorate.membership.VoterList;
  * @param lists which voter list each voter has applied
  * @param regainedAt when a majority last answered after none had for L, or {@link Majority#NONE}
  * @param lag how long the voters have gone on without this node
+ * @param missedSince the voters that only others hear, and since when; only a leader keeps this up to date
  */
 record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
         SortedMap<NodeName, List<NodeName>> hears, SortedMap<NodeName, ListSeen> lists,
-        long regainedAt, Lag lag) {
+        long regainedAt, Lag lag, Readings<NodeName> missedSince) {
 
     static final Contact NONE = new Contact(Readings.empty(), Readings.empty(), Sorted.empty(),
-            Sorted.empty(), Majority.NONE, Lag.NONE);
+            Sorted.empty(), Majority.NONE, Lag.NONE, Readings.empty());
 
     /** The newest list version that a voter has reported, and when it first did. */
     record ListSeen(long version, long at) {}
 
     Contact heard(NodeName from, long now) {
-        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt, lag);
+        return new Contact(answeredAsOf, heardAt.with(from, now), hears, lists, regainedAt, lag, missedSince);
     }
 
     Contact answered(NodeName voter, Message.Answer answer, long now) {
@@ -39,15 +40,19 @@ record Contact(Readings<NodeName> answeredAsOf, Readings<NodeName> heardAt,
         return new Contact(answeredAsOf.with(voter, answer.sentAt()), heardAt,
                 answer.hears().equals(hears.get(voter)) ? hears : Sorted.with(hears, voter, answer.hears()),
                 listsWith(voter, answer.votersVersion(), now),
-                regainedAt, lag);
+                regainedAt, lag, missedSince);
     }
 
     Contact regained(long now) {
-        return new Contact(answeredAsOf, heardAt, hears, lists, now, lag);
+        return new Contact(answeredAsOf, heardAt, hears, lists, now, lag, missedSince);
     }
 
     Contact with(Lag next) {
-        return new Contact(answeredAsOf, heardAt, hears, lists, regainedAt, next);
+        return new Contact(answeredAsOf, heardAt, hears, lists, regainedAt, next, missedSince);
+    }
+
+    Contact missing(Readings<NodeName> next) {
+        return new Contact(answeredAsOf, heardAt, hears, lists, regainedAt, lag, next);
     }
 
     private SortedMap<NodeName, ListSeen> listsWith(NodeName voter, long version, long now) {

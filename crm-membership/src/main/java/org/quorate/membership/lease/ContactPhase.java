@@ -13,9 +13,6 @@ import org.quorate.membership.Owner;
 /** The part of a step in which a leader checks that it is connected well enough to lead. */
 final class ContactPhase {
 
-    /** In units of D. If others hear a member and the leader has not for this long, their link is bad. */
-    private static final int BAD_LINK = 2;
-
     /** In units of D. The minimum time between two attempts to give up leadership. */
     private static final int PATIENCE = 4;
 
@@ -42,12 +39,13 @@ final class ContactPhase {
     }
 
     /**
-     * Hands leadership to a voter that hears a member which this node does not. That member is not lost, but
-     * it gets no entries from here. The voter must also hear every node that this one hears, so leadership
-     * cannot bounce between two nodes.
+     * Hands leadership to a voter that hears a node which this one does not. That node gets no entries from
+     * here, and cannot join again if it was lost. The voter must also hear every node that this one hears, so
+     * leadership cannot bounce between two nodes.
      */
     private static void leaveBadLink(HeartbeatStep step) {
-        var missed = missed(step);
+        step.contact = step.contact.missing(missedSince(step));
+        var missed = behindBadLinks(step);
         if (missed.isEmpty() || step.now < step.detector.gaveUpAt() + PATIENCE * step.failureDetection()) {
             return;
         }
@@ -60,16 +58,35 @@ final class ContactPhase {
         }
     }
 
-    private static SortedSet<NodeName> missed(HeartbeatStep step) {
+    private static Readings<NodeName> missedSince(HeartbeatStep step) {
+        var since = Readings.<NodeName>empty();
+        for (var node : step.standings().voters()) {
+            if (isHeardOnlyByOthers(step, node)) {
+                since = since.with(node,
+                        Math.max(step.detector.since(), step.contact.missedSince().get(node, step.now)));
+            }
+        }
+        return since;
+    }
+
+    /** That a voter hears itself says nothing about its links. */
+    private static boolean isHeardOnlyByOthers(HeartbeatStep step, NodeName node) {
+        return !node.equals(step.self)
+                && step.book.silentFor(new Owner(node, Incarnation.NONE), step.now) >= step.failureDetection()
+                && step.standings().voters().stream().anyMatch(voter -> !voter.equals(step.self)
+                        && !voter.equals(node) && heardBy(step, voter).contains(node));
+    }
+
+    /** The nodes that only others have heard for D. One that returns may reach another voter a bit sooner. */
+    private static SortedSet<NodeName> behindBadLinks(HeartbeatStep step) {
+        var since = step.contact.missedSince();
         var missed = new TreeSet<NodeName>();
-        for (var member : step.detector.watchedSince().keySet()) {
-            long since = Math.max(step.detector.since(),
-                    step.book.lastHeardAt(new Owner(member.node(), Incarnation.NONE)));
-            long missedAt = since + BAD_LINK * step.failureDetection();
-            if (step.now < missedAt) {
-                step.wakeBy(missedAt);
-            } else if (!member.node().equals(step.self)) {
-                missed.add(member.node());
+        for (int place = 0; place < since.size(); place++) {
+            long badAt = since.valueAt(place) + step.failureDetection();
+            if (step.now < badAt) {
+                step.wakeBy(badAt);
+            } else {
+                missed.add(since.keyAt(place));
             }
         }
         return missed;

@@ -26,6 +26,12 @@ class ContactTest {
                 .on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(X), owner(Y), owner(Z))))).forget();
     }
 
+    /** X was silent for long, and is no member any more. */
+    private static Scene leadingYWithoutX() {
+        return hearsZ(leadingY().on(new HeartbeatEvent.StandingsApplied(Scene.lost(7, X)))
+                .on(new HeartbeatEvent.Watch(new TreeSet<>(Set.of(owner(Y), owner(Z))))), 40, Y, Z).forget();
+    }
+
     private static Message.Answer hearing(Scene scene, NodeName... nodes) {
         return new Message.Answer(ONE, scene.nanos(), Standing.MEMBER, 6, 0, List.of(nodes));
     }
@@ -49,6 +55,63 @@ class ContactTest {
         assertThat(handedTo(hearsZ(y, 9, X, Y, Z))).isEmpty();
         assertThat(handedTo(hearsZ(y, 2, X, Y, Z))).containsExactly(Z);
         assertThat(y.told(MembershipEvent.NodeSilent.class)).isEmpty();
+    }
+
+    @Test
+    void aLostNodeThatOnlyAnotherVoterHearsGetsALeaderThatItCanJoin() {
+        var y = leadingYWithoutX();
+
+        assertThat(handedTo(hearsZ(y, 5, X, Y, Z))).isEmpty();
+        assertThat(handedTo(hearsZ(y, 1, X, Y, Z))).containsExactly(Z);
+    }
+
+    @Test
+    void aReturningNodeThatAnotherVoterHearsALittleSoonerCausesNoHandOver() {
+        var y = hearsZ(leadingYWithoutX(), 4, X, Y, Z);
+
+        for (int i = 0; i < 20; i++) {
+            hearsZ(y.hears(X, y.twoWay(6)), 1, X, Y, Z);
+        }
+
+        assertThat(handedTo(y)).isEmpty();
+    }
+
+    @Test
+    void theWaitBeginsAnewWhenNoVoterHasHeardTheNodeInBetween() {
+        var y = leadingYWithoutX();
+
+        for (int i = 0; i < 5; i++) {
+            hearsZ(hearsZ(y, 4, X, Y, Z), 1, Y, Z);
+        }
+
+        assertThat(handedTo(y)).isEmpty();
+    }
+
+    @Test
+    void aNewLeadershipWaitsAnew() {
+        var y = hearsZ(leadingYWithoutX(), 4, X, Y, Z)
+                .on(new HeartbeatEvent.LeadershipKnown(new Leadership.Leads(3)));
+
+        assertThat(handedTo(hearsZ(y, 4, X, Y, Z))).isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsNoVoterYetCausesNoHandOver() {
+        var y = leadingYWithoutX();
+
+        assertThat(handedTo(hearsZ(y, 40, new NodeName("w"), Y, Z))).isEmpty();
+    }
+
+    /** A voter that is still reading its log may send its Renews by an old list of voters. */
+    @Test
+    void aVoterThatAnswersNeedsNoLeadershipToHearItself() {
+        var y = leadingY();
+
+        for (int i = 0; i < 40; i++) {
+            y.passes(100).hears(Z, hearing(y, Y, Z));
+        }
+
+        assertThat(handedTo(y)).isEmpty();
     }
 
     @Test
