@@ -120,10 +120,13 @@ public final class Promises {
         var known = kept.get(resource);
         if (known != null && lease != null) {
             known.isProbed = true;
-            // What is held over keeps its isolation budget, which is two thirds of its lease.
-            known.leaseEnd = Math.min(known.leaseEnd,
-                    leaseEnd - Math.max(0, known.lease - allowedLease) * 2 / 3);
+            known.leaseEnd = Math.min(known.leaseEnd, leaseEnd - extraBudget(known));
         }
+    }
+
+    /** What is held over keeps its isolation budget, which is two thirds of its lease. */
+    private long extraBudget(Kept known) {
+        return known.isRenewed ? 0 : Math.max(0, known.lease - allowedLease) * 2 / 3;
     }
 
     /** The daemon has ended. After a planned restart's exit, what has a deadline has the window on top. */
@@ -148,7 +151,7 @@ public final class Promises {
     private void endLeaseBy(long end) {
         leaseEnd = Math.min(leaseEnd, end);
         kept.values().stream().filter(known -> known.isRenewed || known.isProbed)
-                .forEach(known -> known.leaseEnd = Math.min(known.leaseEnd, end));
+                .forEach(known -> known.leaseEnd = Math.min(known.leaseEnd, end - extraBudget(known)));
     }
 
     private interface Review {
