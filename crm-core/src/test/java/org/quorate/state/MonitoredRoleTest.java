@@ -9,6 +9,8 @@ import static org.quorate.state.Story.r;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.ExitCode;
 import org.quorate.model.Role;
 import org.quorate.state.work.ActionId;
@@ -17,7 +19,7 @@ import org.quorate.state.work.Work;
 /** Which role a recurring monitor is held to when the log's own knowledge is missing or wrong. */
 class MonitoredRoleTest {
 
-    private final Story story = Story.withGraces(2);
+    private Story story = Story.withGraces(2);
 
     private void monitorSays(ActionId monitor, int sequence, ExitCode code) {
         story.apply(new Command.MonitorChanged(n("n1"), i(1), r("db"), "monitor_10000", sequence,
@@ -31,18 +33,36 @@ class MonitoredRoleTest {
         return story.action(1).id();
     }
 
-    @Test
-    void aPromotedInstanceThatFailsBetweenARefreshAndItsProbeMayStillBePromoted() {
+    private ActionId promotedAndRefreshed() {
         story.configure(Story.clone("dbs", "db", "promotable", "true")).started("n1", 1, "db")
                 .adopt(fresh(Story.promote("n1", 1, "db")));
         story.ended(1, 0);
         story.refresh("db");
-        var monitor = monitored(Role.PROMOTED, ExitCode.PROMOTED);
+        return monitored(Role.PROMOTED, ExitCode.PROMOTED);
+    }
+
+    @Test
+    void aPromotedInstanceThatFailsBetweenARefreshAndItsProbeMayStillBePromoted() {
+        var monitor = promotedAndRefreshed();
 
         monitorSays(monitor, 1, ExitCode.ERROR);
 
         assertThat(story.activity("db", "n1"))
                 .isEqualTo(new Activity.Failing(Role.PROMOTED, "monitor_10000"));
+    }
+
+    /** Without graces a node may run version 0.1, which counts the recovery. All nodes must count alike. */
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 2"})
+    void aRecoveryBetweenARefreshAndItsProbeIsNoFailureOnceGracesAreOn(boolean hasGraces, int counted) {
+        story = hasGraces ? Story.withGraces(2) : Story.ofUpgraded(2);
+        var monitor = promotedAndRefreshed();
+
+        monitorSays(monitor, 1, ExitCode.ERROR);
+        monitorSays(monitor, 2, ExitCode.PROMOTED);
+
+        assertThat(story.resource("db").on(n("n1")).failures()).extractingByKey("monitor_10000")
+                .returns(counted, Failures::count);
     }
 
     @Test
