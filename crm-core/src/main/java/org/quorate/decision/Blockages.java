@@ -173,7 +173,7 @@ final class Blockages {
                 reasons.add(Reason.of(Reason.Kind.MOVE, "to", to.value()));
                 placement.candidates().stream().filter(candidate -> candidate.node().equals(to))
                         .map(Candidate::ban).flatMap(java.util.Optional::stream).forEach(reasons::add);
-                return reasons;
+                return List.copyOf(reasons);
             }
         }
         return List.of();

@@ -57,7 +57,7 @@ final class FencingParser {
         if (levels.isEmpty()) {
             cursor.problem(cursor.keyword(), "fencing_topology: a fence device is missing");
         }
-        return levels;
+        return List.copyOf(levels);
     }
 
     /** The target that a word names; empty if it names devices. */

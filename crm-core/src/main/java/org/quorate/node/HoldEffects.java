@@ -1,5 +1,6 @@
 package org.quorate.node;
 
+import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -102,7 +103,7 @@ final class HoldEffects {
             }
         });
         if (step.cluster().hasGraces() || groups.isEmpty()) {
-            return groups;
+            return Collections.unmodifiableMap(groups);
         }
         var all = new TreeMap<ResourceId, Hold>();
         groups.values().forEach(all::putAll);

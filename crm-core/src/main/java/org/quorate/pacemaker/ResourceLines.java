@@ -44,7 +44,7 @@ record ResourceLines(Report report, MonitorView display) {
         lines.addFirst(isByNode
                 ? "Inactive Resources:"
                 : display.has(Style.INACTIVE) ? "Full List of Resources:" : "Active Resources:");
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static boolean isWhollyActive(ScheduledResource resource) {

@@ -57,7 +57,7 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
                     victims.get(turn++ % victims.size()), LONG));
         }
         few.addAll(victims.contains(Victim.ARBITER) ? fewWithArbiter() : fewOfThree());
-        return few;
+        return List.copyOf(few);
     }
 
     private static List<FaultScenario> fewOfThree() {

@@ -189,7 +189,7 @@ final class RoundRun {
         operator.drain(node);
         wrong.addAll(await(limit, () -> unhealthy(all())));
         judgedFrom = Micros.now() - NoHarmJudge.GONE;
-        return wrong;
+        return List.copyOf(wrong);
     }
 
     /** Returns when the faults are over, and the operator's commands have ended. */

@@ -171,7 +171,7 @@ final class TruthJudge {
         }
         seen.round().services().stream().filter(service -> !service.ip().isEmpty())
                 .flatMap(address -> wrongOutage(address).stream()).forEach(found::add);
-        return found;
+        return List.copyOf(found);
     }
 
     /**

@@ -95,7 +95,7 @@ public final class AttributeKeeper implements AttributePublisher, AutoCloseable 
         var open = new TreeMap<>(wanted);
         open.entrySet().removeIf(
                 each -> status.attributes().getOrDefault(each.getKey(), "").equals(each.getValue()));
-        return open;
+        return Collections.unmodifiableSortedMap(open);
     }
 
     private synchronized void answered(Submission submission) {

@@ -76,6 +76,6 @@ public final class Lanes {
             before.add(last);
         }
         lasts.add(action.id());
-        return before;
+        return List.copyOf(before);
     }
 }

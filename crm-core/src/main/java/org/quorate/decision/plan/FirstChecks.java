@@ -106,7 +106,7 @@ public final class FirstChecks {
                 .filter(setter -> isComing(setter, name, setters.isKnown(name)))
                 .forEach(setter -> expected.add(new Expected(name, node.name(), setter.id(), readers,
                         setters.isKnown(name), unbegun(setter), isLate(setter)))));
-        return expected;
+        return List.copyOf(expected);
     }
 
     private boolean isSet(String attribute) {

@@ -57,7 +57,7 @@ final class OverfullNodes {
                                 "node", need.node(), "attribute", need.attribute()), isBanned)));
             }
         }
-        return waits;
+        return List.copyOf(waits);
     }
 
     /** What the primitive uses of its assigned node, where the node has too little of it. */

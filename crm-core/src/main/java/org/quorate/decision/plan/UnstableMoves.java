@@ -1,5 +1,6 @@
 package org.quorate.decision.plan;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +53,7 @@ final class UnstableMoves {
         var wanted = places(planned);
         var then = places(Policy.place(PlanCib.of(moved(situation, wanted), restraints), situation.now()));
         moves.keySet().removeIf(id -> place(wanted, id).equals(place(then, id)));
-        return moves;
+        return Collections.unmodifiableMap(moves);
     }
 
     /**

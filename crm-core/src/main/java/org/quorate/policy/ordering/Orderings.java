@@ -99,7 +99,7 @@ public final class Orderings {
                 found.add(action);
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** The resource's highest current role on any node. */

@@ -62,7 +62,7 @@ final class ProbeOrderings {
                 found.add(done.get(i));
             }
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /** @param restarts a cache of the stops that wait, shared by the probes of one resource */

@@ -1,6 +1,5 @@
 package org.quorate.policy.play;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +65,7 @@ final class WhyNot {
             start.flatMap(GraphAction::reason).filter(reason -> reason.kind() != Reason.Kind.NOT_RUNNING)
                     .or(() -> waitsFor(primitive)).ifPresent(reasons::add);
         }
-        return new ArrayList<>(reasons);
+        return List.copyOf(reasons);
     }
 
     /** The first order constraint that makes it wait for a resource that does not run either. */

@@ -112,7 +112,7 @@ final class RaftPeers {
         }
         var peers = new TreeSet<LogPeer>();
         configuration.getCurrentPeers().forEach(peer -> peers.add(logPeer(peer)));
-        return peers;
+        return Collections.unmodifiableSortedSet(peers);
     }
 
     /** Whether this server is a peer. Also true while no peers are known, as it may still become one. */

@@ -225,6 +225,6 @@ final class ConfigureCompletion {
         } else {
             words.addAll(plain(List.of("symmetrical=false")));
         }
-        return words;
+        return List.copyOf(words);
     }
 }

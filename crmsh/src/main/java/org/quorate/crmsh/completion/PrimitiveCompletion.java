@@ -48,7 +48,7 @@ final class PrimitiveCompletion {
         if (!isFirstOfKeyword && position.word().indexOf('=') < 0) {
             words.addAll(Completion.plain(KEYWORDS));
         }
-        return words;
+        return List.copyOf(words);
     }
 
     private static String lastKeyword(List<String> arguments) {

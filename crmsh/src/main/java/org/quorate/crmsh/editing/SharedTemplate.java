@@ -1,6 +1,7 @@
 package org.quorate.crmsh.editing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class SharedTemplate {
         }
         var shared = new LinkedHashMap<>(all.getFirst().getFirst().values());
         all.forEach(sets -> shared.entrySet().retainAll(sets.getFirst().values().entrySet()));
-        return shared;
+        return Collections.unmodifiableMap(shared);
     }
 
     private static boolean isPlain(NvSet set) {

@@ -106,7 +106,7 @@ public record HistoryText(TimeWords times) {
                             : "plus up to ")
                     + cause.fact(Fact.UNNOTICED) + " before the cluster noticed");
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private String outage(JsonAt outage) {

@@ -1,6 +1,7 @@
 package org.quorate.crmsh.keepalived;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +80,7 @@ record ScriptCheck(Statement definition, NodeConf machine, MachineFacts files) {
         if (!isBonus && !ScriptCommands.needsShell(command())) {
             parameters.put(Habit.PASS_IF_MISSING.parameter(), "true");
         }
-        return parameters;
+        return Collections.unmodifiableMap(parameters);
     }
 
     /** In place of a check for keepalived itself. Its weight counts as it did while keepalived ran. */

@@ -127,7 +127,7 @@ public final class InputFile {
         if (!areOptionsKnown) {
             warnings.addAll(Validation.unknownOptions(configuration));
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** A quick check on the XML alone; false means that a full check is needed. */

@@ -2,6 +2,7 @@ package org.quorate.crmsh.commands.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,7 +101,7 @@ record WitnessCommand(Session session) {
                             ? credential("AWS_SECRET_ACCESS_KEY", "secret access key")
                             : credential("AZURE_STORAGE_KEY", "key of the storage account"));
         }
-        return parameters;
+        return Collections.unmodifiableMap(parameters);
     }
 
     /** No option takes a key, because it would appear in the process list and the history. */
@@ -158,7 +159,7 @@ record WitnessCommand(Session session) {
                             + "that outlasts the takeover can give the data two owners.",
                     "Prove it with: crm drill fence NODE"));
         }
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String standing(JsonAt node) {

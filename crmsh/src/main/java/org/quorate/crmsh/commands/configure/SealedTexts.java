@@ -94,6 +94,6 @@ public record SealedTexts(Session session) {
                 rest = edited;
             }
         }
-        return edits;
+        return List.copyOf(edits);
     }
 }

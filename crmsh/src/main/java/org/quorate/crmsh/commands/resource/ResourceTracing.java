@@ -2,6 +2,7 @@ package org.quorate.crmsh.commands.resource;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -96,7 +97,7 @@ final class ResourceTracing {
         if (words.isEmpty()) {
             IMPLICIT.forEach(name -> wanted.add(Operation.key(name, Duration.ZERO)));
             primitive.operations().forEach(operation -> wanted.add(operation.key()));
-            return wanted;
+            return Collections.unmodifiableSet(wanted);
         }
         boolean isProbe = words.getFirst().equals("probe");
         var name = isProbe ? "monitor" : words.getFirst();
@@ -109,7 +110,7 @@ final class ResourceTracing {
         if (wanted.isEmpty()) {
             wanted.add(Operation.key(name, Duration.ZERO));
         }
-        return wanted;
+        return Collections.unmodifiableSet(wanted);
     }
 
     static Duration interval(String word) {

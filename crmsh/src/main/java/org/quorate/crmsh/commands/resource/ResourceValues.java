@@ -82,7 +82,7 @@ public final class ResourceValues {
         var wanted = command.newNumber();
         var changed = new ArrayList<>(sets.isEmpty() ? List.of(NvSet.of(Map.of())) : sets);
         changed.set(0, changed.getFirst().with(wanted.name(), wanted.value()));
-        return changed;
+        return List.copyOf(changed);
     }
 
     private static List<NvSet> without(List<NvSet> sets, String name) {
