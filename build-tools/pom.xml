@@ -11,7 +11,7 @@
   <packaging>jar</packaging>
   <properties>
     <!-- The formatter of the Spotless version in use. -->
-    <jdt.version>3.47.0</jdt.version>
+    <jdt.version>3.48.0</jdt.version>
   </properties>
   <dependencies>
     <dependency><groupId>org.eclipse.jdt</groupId><artifactId>org.eclipse.jdt.core</artifactId><version>${jdt.version}</version></dependency>

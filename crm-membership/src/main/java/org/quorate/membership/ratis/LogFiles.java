@@ -153,6 +153,19 @@ final class LogFiles {
         return last.get();
     }
 
+    /** Whether the peers follow from the entries: no snapshot hides any, or one after it names the peers. */
+    boolean impliesPeers() throws IOException {
+        var newest = new AtomicLong(-1);
+        for (var segment : segments) {
+            entries(segment, entry -> {
+                if (entry.hasConfigurationEntry()) {
+                    newest.set(entry.getIndex());
+                }
+            });
+        }
+        return snapshots.isEmpty() || newest.get() > snapshotIndex();
+    }
+
     /** Finds a closed segment that is empty. Ratis would delete it silently and continue. */
     Optional<String> emptiedSegment() throws IOException {
         for (var segment : segments) {

@@ -11,17 +11,20 @@ import org.jspecify.annotations.Nullable;
 import org.quorate.membership.setup.DurableFile;
 
 /**
- * Guards Ratis' file raft-meta.conf, which lists the replicas. On a full disk Ratis 3.3.0 leaves it empty and
- * continues. The configuration entry must not be purged from the log until the file is intact.
+ * Guards Ratis' file raft-meta.conf, which lists the replicas. On a full disk Ratis leaves it truncated,
+ * and cannot start from it. The configuration entry must not be purged from the log until the file is intact.
  */
 final class PeersFile {
+
+    static final String NAME = "raft-meta.conf";
+    private static final String OF_FIRST_START = "raft-meta.bootstrap";
 
     private final Path file;
     private @Nullable LogEntryProto newest;
 
     /** @param current the folder of the log's segments */
     PeersFile(Path current) {
-        file = current.resolve("raft-meta.conf");
+        file = current.resolve(NAME);
     }
 
     /**
@@ -37,6 +40,22 @@ final class PeersFile {
     /** Returns when that list of replicas is on disk. */
     void store(LogEntryProto entry) throws IOException {
         DurableFile.replace(file, entry.toByteArray());
+    }
+
+    /**
+     * Removes what would keep Ratis from starting, and says whether the replicas are still known. A damaged
+     * list is removed only if the log replaces it. The list of the first start is always removed: until the
+     * first election the settings name the peers, and an operator may correct them.
+     */
+    boolean prepareStart(LogFiles log) throws IOException {
+        Files.deleteIfExists(file.resolveSibling(OF_FIRST_START));
+        if (Files.exists(file) && !isWhole()) {
+            if (!log.impliesPeers()) {
+                return false;
+            }
+            Files.delete(file);
+        }
+        return true;
     }
 
     /** Records the expected content, which Ratis has just written. */

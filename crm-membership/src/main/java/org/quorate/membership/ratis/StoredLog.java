@@ -40,6 +40,10 @@ public record StoredLog(VoterMarker marker, long last) {
             if (!TermFile.isWhole(meta)) {
                 TermFile.repair(meta, LogFiles.in(group).lastTerm());
             }
+            if (!new PeersFile(group.resolve("current")).prepareStart(LogFiles.in(group))) {
+                throw new LogStartFailed("the list of voters is damaged",
+                        meta.resolveSibling(PeersFile.NAME).toString(), AGAIN);
+            }
             removeOvertakenSegment(group);
             return new StoredLog(marker, last);
         } catch (IOException e) {

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs Ratis' file raft-meta, which holds the term and this voter's vote in it. On a full disk Ratis 3.3.0
+ * Repairs Ratis' file raft-meta, which holds the term and this voter's vote in it. On a full disk Ratis
  * replaces it with an empty file, and the next start fails.
  */
 final class TermFile {

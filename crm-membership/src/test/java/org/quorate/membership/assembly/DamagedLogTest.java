@@ -230,7 +230,26 @@ class DamagedLogTest {
         assertThat(find("sm\\.tmp.*")).isEmpty();
     }
 
-    /** On a full disk Ratis leaves the file empty and only logs a line. */
+    /** On a full disk Ratis leaves the file empty, or with its first bytes. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 9})
+    void aTruncatedPeersFileIsTakenFromTheLog(int bytes) throws IOException, LogStartFailed {
+        crashAfter(5);
+        DiskEdits.truncate(find("raft-meta\\.conf").getFirst(), bytes);
+
+        startsWith(5);
+    }
+
+    /** The voters of the settings are no substitute, because the cluster may have changed them since. */
+    @Test
+    void anEmptiedPeersFileIsRefusedIfTheLogNamesNoPeers() throws IOException, LogStartFailed {
+        crashAfter(MANY);
+        var peers = find("raft-meta\\.conf").getFirst();
+        DiskEdits.truncate(peers, 0);
+
+        refuses("the list of voters is damaged", peers);
+    }
+
     @Test
     void anEmptiedPeersFileIsRepairedBeforeTheLogIsPurged() throws IOException, LogStartFailed {
         var node = started();

@@ -84,6 +84,18 @@ class StartTest {
         await().atMost(TestCluster.LIMIT).until(() -> again.membership().view().counts());
     }
 
+    /** Ratis remembers the peers of a first start, and would refuse others even before any election. */
+    @Test
+    void aMistakeInThePeersCanBeCorrectedBeforeTheFirstElection() throws IOException, LogStartFailed {
+        cluster = new TestCluster(folder, "n1", "n2", "n3", "mistake").insecure();
+        cluster.close(cluster.start("n1"));
+        cluster.peers.remove(new NodeName("mistake"));
+
+        cluster.startAll();
+
+        assertThat(cluster.leader().submit("first")).isInstanceOf(Submission.Agreed.class);
+    }
+
     @Test
     void refusesToStartWithoutItsDataFolder() throws IOException, LogStartFailed {
         deleteAll(stoppedWithLog());

@@ -57,6 +57,20 @@ class UnwritableLogTest {
         assertRecovers(node);
     }
 
+    @Test
+    void aReplicaThatCannotStoreItsPeersIsOpenedAgainAndCatchesUp() throws IOException {
+        var node = cluster.follower();
+        blockTheDisk(node);
+        block(logFolder(node).resolve("raft-meta.conf.tmp"));
+        // The first entry of a new leader names the peers.
+        cluster.close(cluster.leader());
+        await().atMost(LIMIT).until(() -> hasFault(node));
+
+        clearTheObstacles();
+
+        assertRecovers(node);
+    }
+
     /** @param failsItsTest false for a disk that has room again by the time that it is tested */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
