@@ -11,25 +11,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lints the page's scripts, the Perl, the Python and the Ansible, and checks the page's types. */
 class ScriptLintTest {
 
+    private static final String FROM_NPM = "bin/script-linters && target/linters/node_modules/.bin/";
+    private static final String ESLINT = FROM_NPM + "eslint -c target/linters/eslint.config.js ";
+
     @ParameterizedTest
-    @ValueSource(strings = {"eslint -f unix --no-eslintrc -c config/eslint.json \"$0\"/*.js",
-            "eslint -f unix --no-eslintrc -c config/eslint.json "
-                    + "integration-tests/src/test/resources/*/*/*/*.mjs",
+    @ValueSource(strings = {ESLINT + "\"$0\"/*.js",
+            ESLINT + "integration-tests/src/test/resources/*/*/*/*.mjs config/linters/*.js",
             "perlcritic --quiet packaging/src/dist/lib/*.pl crm-core/src/main/guardian/*",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/faults/database.pl",
             "perlcritic --quiet crmsh/src/main/resources/org/quorate/crmsh/lab/shared-disk.pl",
             "perlcritic --quiet integration-tests/src/test/resources/org/quorate/servers/*.pl",
             "cd packaging/ansible && said=$(ansible-lint --offline roles 2>&1) || echo \"$said\"",
             "flake8 --max-line-length 110 integration-tests/src/test/resources/org/quorate/clouds",
-            "tsc --noEmit --strict --allowJs --checkJs --target es2020 --moduleResolution node "
-                    + "\"$0\"/main.js"})
+            FROM_NPM + "tsc --noEmit --strict --allowJs --checkJs --target es2020 \"$0\"/main.js"})
     void findsNothing(String command) throws IOException, InterruptedException {
-        var builder = new ProcessBuilder("sh", "-c", command,
+        var process = new ProcessBuilder("sh", "-c", command,
                 "crm-core/src/main/resources/org/quorate/api/page")
-                .directory(new File("..")).redirectErrorStream(true);
-        // Only Debian's own build of Node.js looks there by itself.
-        builder.environment().put("NODE_PATH", "/usr/share/nodejs");
-        var process = builder.start();
+                .directory(new File("..")).redirectErrorStream(true).start();
 
         assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
         assertThat(process.waitFor()).isZero();
