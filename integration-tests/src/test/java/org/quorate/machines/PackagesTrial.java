@@ -6,9 +6,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +32,9 @@ class PackagesTrial extends PackagedMachines {
             "QUORATE_EARLIER names the distribution to upgrade from; ./verify --packages sets it");
     /** A machine starts JVMs on its one slow processor while it serves, so answers can be late. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final String CAUSES = "quorate status; ip -s link show eth0; nstat -as | grep -E "
+            + "'Drop|Overflow|Retrans|Timeout'; journalctl -u quorated | grep -E 'WARN|ERROR|asked to' | "
+            + "head -n 40";
 
     @Test
     void installsRebootsUpgradesAndIsRemoved() throws IOException {
@@ -105,8 +113,9 @@ class PackagesTrial extends PackagedMachines {
         awaitOutput("arb", "/opt/quorate/bin/crm status", "3 of 3 nodes");
         type("arb", "/opt/quorate/bin/crm -F configure load update "
                 + "/opt/quorate/config-examples/web-vip/web-vip.crm");
-        var poller = lab.poll(Poller.command("10.77.0.100", 80, PATIENCE));
-        Awaitility.await("the service answers").atMost(STEP).until(() -> poller.good() > 100);
+        // A request from before the service's start can time out long after it, so it must not count.
+        answeredClient().close();
+        var poller = answeredClient();
         long begun = System.nanoTime();
         var serving = lab.node(poller.last().filter(Poller.Answer::ok).orElseThrow().text());
         var server = WebVip.serverPid(serving);
@@ -120,13 +129,25 @@ class PackagesTrial extends PackagedMachines {
         assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
         var answers = poller.since(begun);
         assertThat(answers).isNotEmpty();
-        assertThat(answers.stream().filter(answer -> !answer.ok()).count())
-                .as("failed requests, with %s", type(serving.name(),
-                        "quorate status; grep -E 'WARN|ERROR' /var/log/quorate/quorated.log | head -n 40"))
-                .isZero();
-        assertThat(WebVip.serverPid(serving)).isEqualTo(server);
-        assertThat(type(serving.name(), "cat /run/address-changes")).doesNotContain("10.77.0.100");
         ProgressPrinter.say("The longest time without an answer: "
                 + ClusterUnderTest.silence(poller, begun).toMillis() + " ms");
+        assertThat(WebVip.serverPid(serving)).isEqualTo(server);
+        assertThat(type(serving.name(), "cat /run/address-changes")).doesNotContain("10.77.0.100");
+        assertThat(failuresBySecond(answers)).as("failed requests, with %s", type(serving.name(), CAUSES))
+                .isEmpty();
+    }
+
+    private Poller answeredClient() throws IOException {
+        var poller = lab.poll(Poller.command("10.77.0.100", 80, PATIENCE));
+        Awaitility.await("the service answers").atMost(STEP).until(() -> poller.good() > 100);
+        return poller;
+    }
+
+    private static Map<String, Long> failuresBySecond(List<Poller.Answer> answers) {
+        var origin = Instant.now().minusNanos(System.nanoTime());
+        return answers.stream().filter(answer -> !answer.ok()).collect(Collectors.groupingBy(
+                answer -> origin.plusNanos(answer.nanos()).truncatedTo(ChronoUnit.SECONDS) + " "
+                        + answer.text(),
+                TreeMap::new, Collectors.counting()));
     }
 }
