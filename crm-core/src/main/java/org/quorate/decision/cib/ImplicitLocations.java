@@ -11,6 +11,7 @@ import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.RefusedProbes;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.decision.situation.UnansweredProbes;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -48,6 +49,7 @@ public final class ImplicitLocations {
                     .ifPresent(to -> moves.putIfAbsent(top(situation, resource), to));
             locations.addAll(locks(situation, resource));
             locations.addAll(copies(situation, resource));
+            locations.addAll(unanswered(situation, resource));
             lastGranted(situation, resource).ifPresent(node -> locations.add(location(GRANT,
                     resource.id(), node, resource.options().stickiness())));
         }
@@ -80,6 +82,12 @@ public final class ImplicitLocations {
         return resource.history().activeNodes().stream()
                 .filter(node -> resource.history().on(node).filter(Observed::isFoundSecond).isEmpty())
                 .map(node -> location(STAY + node + "#", resource.id(), node, stickiness)).toList();
+    }
+
+    /** Policy would keep the copy on the assigned node without starting it, so that must be a real one. */
+    private static List<Element> unanswered(Situation situation, ResourceView resource) {
+        return UnansweredProbes.besideAHealthyCopy(situation.configuration(), resource.history()).stream()
+                .map(node -> PlanCib.ban(situation, PlanCib.HOLD + "probe#", resource.id(), node)).toList();
     }
 
     /** The node of the resource's shutdown lock. */

@@ -10,13 +10,16 @@ import org.quorate.decision.situation.History;
 import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.decision.situation.UnansweredProbes;
+import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.policy.Plan;
 import org.quorate.state.Activity;
 
 /**
  * Policy restarts all that is ordered after a resource when it stops a surplus copy of it. For an
- * at-least-one resource that is needless, because the copy that stays has run all the time.
+ * at-least-one resource that is needless, because the copy that stays has run all the time. So it is if the
+ * surplus copy is only a probe without an answer.
  */
 final class SparedDependents {
 
@@ -27,8 +30,7 @@ final class SparedDependents {
     /** The resources that the plan stops, and that policy would leave alone without the surplus copies. */
     static Set<String> of(Situation situation, Plan plan, Function<Situation, Plan> policy) {
         var twice = situation.resources().values().stream().filter(resource -> resource.hasSurplusCopies()
-                && resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE
-                && situation.configuration().cloneOf(resource.id()).isEmpty()).toList();
+                && isUndisturbed(situation.configuration(), resource)).toList();
         if (twice.isEmpty()) {
             return Set.of();
         }
@@ -42,6 +44,12 @@ final class SparedDependents {
                     .forEach(step -> spared.remove(step.what().resource()));
         }
         return spared;
+    }
+
+    private static boolean isUndisturbed(Configuration configuration, ResourceView resource) {
+        return configuration.cloneOf(resource.id()).isEmpty()
+                && (resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE
+                        || !UnansweredProbes.besideAHealthyCopy(configuration, resource.history()).isEmpty());
     }
 
     private static List<Plan.Step> steps(Plan plan, Set<String> tasks) {

@@ -75,7 +75,9 @@ final class SituationReader {
                 onFail.computeIfAbsent(key, k -> FailureResponse.of(primitive, k, attributes, options));
             }
         }
-        return new ResourceView(primitive, effective, history, requests(primitive, history), onFail);
+        return new ResourceView(primitive,
+                UnansweredProbes.sparing(state.configuration(), history, effective),
+                history, requests(primitive, history), onFail);
     }
 
     private static List<String> keysOf(Observed observed) {
