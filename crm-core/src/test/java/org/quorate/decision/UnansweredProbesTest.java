@@ -160,6 +160,31 @@ class UnansweredProbesTest {
         assertThat(cluster.changes).containsExactlyInAnyOrder("stop db n1", "stop files n1", "start disk n1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"location apart client -inf: n2", "clone clients client",
+            """
+                location apart client -inf: n2
+                primitive ping ocf:heartbeat:Dummy
+                clone pings ping
+                colocation one inf: service pings
+                colocation other inf: client pings""",
+            "colocation apart -inf: client service"})
+    void aDependentThatRunsOnTheNodeOfTheProbeDoesNotHoldTheStopBack(String placement) {
+        serveOnN2("location home service inf: n2");
+        cluster.story.crm("primitive client ocf:heartbeat:Dummy", placement, "order later Mandatory: service "
+                + (placement.startsWith("clone") ? "clients" : "client"));
+        cluster.finish();
+        assertThat(cluster.changes).contains("start client n1");
+        cluster.changes.clear();
+        cluster.apply(new Command.Forget("again", Command.What.REFRESH, List.of(Story.r("db")),
+                List.of(Story.n("n1")), cluster.now));
+
+        probesTimeOut("db");
+        cluster.finish();
+
+        assertThat(cluster.changes).containsExactly("stop db n1");
+    }
+
     @Test
     void aFailedStopThereStartsNoSecondCopy() {
         serveOnN2();

@@ -6,11 +6,13 @@ import java.util.TreeSet;
 import org.quorate.decision.actions.Draft;
 import org.quorate.decision.situation.ResourceView;
 import org.quorate.decision.situation.Situation;
+import org.quorate.decision.situation.UnansweredProbes;
 import org.quorate.model.Constraint;
 import org.quorate.model.Constraint.Order;
 import org.quorate.model.Constraint.OrderedAction;
 import org.quorate.model.ResourceId;
 import org.quorate.rules.ResourceOptions.Control;
+import org.quorate.state.Activity;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
@@ -68,8 +70,17 @@ final class PrematureStops {
 
     private boolean staysOn(ResourceView then, Run under) {
         return then.options().control() == Control.MANAGED
-                && then.history().on(under.node()).filter(on -> on.isActive() || on.isUnknown()).isPresent()
+                && then.history().on(under.node()).filter(on -> on.isActive() || on.isUnknown())
+                        .filter(on -> !(on.activity() instanceof Activity.Active && isOnlySuspected(under)))
+                        .isPresent()
                 && runs.stream().noneMatch(run -> run.task() == Task.STOP && run.resource().equals(then.id())
                         && run.node().equals(under.node()));
+    }
+
+    /** A healthy dependent on that node has been running without a copy there. */
+    private boolean isOnlySuspected(Run stop) {
+        return situation.resource(stop.resource()).filter(resource -> UnansweredProbes
+                .besideAHealthyCopy(situation.configuration(), resource.history()).contains(stop.node()))
+                .isPresent();
     }
 }
