@@ -47,9 +47,9 @@ final class SparedDependents {
     }
 
     private static boolean isUndisturbed(Configuration configuration, ResourceView resource) {
-        return configuration.cloneOf(resource.id()).isEmpty()
-                && (resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE
-                        || !UnansweredProbes.besideAHealthyCopy(configuration, resource.history()).isEmpty());
+        return resource.options().exclusivity() == Exclusivity.AT_LEAST_ONE
+                ? configuration.cloneOf(resource.id()).isEmpty()
+                : !UnansweredProbes.besideAHealthyCopy(configuration, resource.history()).isEmpty();
     }
 
     private static List<Plan.Step> steps(Plan plan, Set<String> tasks) {

@@ -71,12 +71,8 @@ final class Observation {
      * at-least-one resource that is no failure, and either instance may stay.
      */
     private boolean isHealthySecond(ResourceId resource, ResourceOnNode known, Recovery recovery) {
-        if (!known.activity().equals(Observed.FAILED_AT_PROBE)) {
-            return false;
-        }
-        var probe = known.operations().get(Observed.FAILED_AT_PROBE.key());
-        return probe != null && probe.status() == OpRecord.Status.DONE
-                && Set.of(ExitCode.OK, ExitCode.DEGRADED).contains(ExitCode.of(probe.exit()))
+        return Observed.failedProbe(known).filter(probe -> probe.status() == OpRecord.Status.DONE
+                && Set.of(ExitCode.OK, ExitCode.DEGRADED).contains(ExitCode.of(probe.exit()))).isPresent()
                 && recovery.multipleActive() == MultipleActive.STOP_UNEXPECTED
                 && !Claims.isExclusive(state, resource) && state.configuration().cloneOf(resource).isEmpty();
     }

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
+import org.quorate.state.OpRecord;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.work.Action;
 
@@ -26,6 +27,13 @@ public record Observed(ResourceOnNode known, Activity activity, List<Action> inF
     public Observed {
         inFlight = List.copyOf(inFlight);
         monitors = Set.copyOf(monitors);
+    }
+
+    /** The probe for which the log counts the resource as failed on that node, if there is one. */
+    static Optional<OpRecord> failedProbe(ResourceOnNode known) {
+        return known.activity().equals(FAILED_AT_PROBE)
+                ? Optional.ofNullable(known.operations().get(FAILED_AT_PROBE.key()))
+                : Optional.empty();
     }
 
     Observed withFailures(SortedMap<String, Failures> changed) {

@@ -49,11 +49,7 @@ public final class UnansweredProbes {
 
     /** That lasts until the log has the stop, so a plan that assumes the stop places everything alike. */
     private static boolean isUnanswered(Observed observed) {
-        if (!observed.known().activity().equals(Observed.FAILED_AT_PROBE)
-                || observed.activity() instanceof Activity.Active) {
-            return false;
-        }
-        var probe = observed.known().operations().get(Observed.FAILED_AT_PROBE.key());
-        return probe != null && NO_ANSWER.contains(probe.status());
+        return !(observed.activity() instanceof Activity.Active) && Observed.failedProbe(observed.known())
+                .filter(probe -> NO_ANSWER.contains(probe.status())).isPresent();
     }
 }
