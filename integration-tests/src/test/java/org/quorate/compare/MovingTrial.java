@@ -117,7 +117,13 @@ class MovingTrial {
         }
     }
 
+    /** A request from before the service's start can time out long after it, so it must not count. */
     private Poller served() throws IOException {
+        answeredClient().close();
+        return answeredClient();
+    }
+
+    private Poller answeredClient() throws IOException {
         var poller = lab.poll(ComparedService.ADDRESS, 80);
         Awaitility.await("the service answers").atMost(LIMIT).until(() -> poller.good() > 10);
         return poller;
