@@ -34,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -103,10 +104,21 @@ public final class PlainBytecode {
         }
         try (var to = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(target)))) {
             for (var entry : rewrite(entries).entrySet()) {
-                to.putNextEntry(new ZipEntry(entry.getKey()));
+                to.putNextEntry(uncompressed(entry.getKey(), entry.getValue()));
                 to.write(entry.getValue());
             }
         }
+    }
+
+    /** zlib pins arrays to inflate a class, and a thread that needs a collection spins meanwhile. */
+    private static ZipEntry uncompressed(String path, byte[] bytes) {
+        var checksum = new CRC32();
+        checksum.update(bytes);
+        var entry = new ZipEntry(path);
+        entry.setMethod(ZipEntry.STORED);
+        entry.setSize(bytes.length);
+        entry.setCrc(checksum.getValue());
+        return entry;
     }
 
     /** Takes and returns files by their paths. With a nested class, the outermost one must be among them. */

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -13,8 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -109,6 +115,26 @@ class PlainBytecodeTest {
         assertThat(generated(Switches.class)).containsExactly("typeSwitch");
         assertThat(generated(LambdaSamples.class)).isSubsetOf("makeConcatWithConstants");
         assertThat(generated(LambdaSamples.Stored.class)).containsOnly("get");
+    }
+
+    @Test
+    void aClassOfTheRewrittenJarLoadsWithoutZlib(@TempDir Path folder) throws IOException {
+        var jar = folder.resolve("crm-sample.jar");
+        var name = path(Empty.class.getName());
+        try (var packed = new ZipOutputStream(Files.newOutputStream(jar))) {
+            packed.putNextEntry(new ZipEntry("quorate/"));
+            packed.putNextEntry(new ZipEntry(name));
+            packed.write(rewritten(Empty.class).get(name));
+        }
+        var target = Files.createDirectory(folder.resolve("lib"));
+
+        PlainBytecode.main(new String[]{jar.toString(), target.toString()});
+
+        try (var written = new ZipFile(target.resolve(jar.getFileName()).toFile())) {
+            assertThat(written.stream().map(ZipEntry::getMethod)).hasSize(2).containsOnly(ZipEntry.STORED);
+            assertThat(written.getInputStream(written.getEntry(name)))
+                    .hasBinaryContent(rewritten(Empty.class).get(name));
+        }
     }
 
     private static List<String> generated(Class<?> type) throws IOException {
