@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
@@ -31,9 +32,10 @@ final class Striker {
         node = cluster.lab().node(blow.node());
     }
 
-    /** Takes the snapshot that {@link Blow.Kind#RESTORED} puts back. The cluster must be at rest. */
+    /** Takes the snapshot that {@link Blow.Kind#RESTORED} puts back. */
     void takeSnapshot() throws IOException {
-        cluster.lab().runInHolder("cp -a " + StormCluster.data(node) + " " + snapshot());
+        cluster.lab().runInHolder("set -- " + StormCluster.data(node) + " " + snapshot() + "\n"
+                + BundledScript.of(Striker.class, "snapshot.sh"));
     }
 
     /** Returns when the fault is over. Flapping is several faults. */
