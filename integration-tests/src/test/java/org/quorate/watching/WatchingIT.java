@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -37,6 +38,15 @@ class WatchingIT {
             }
             open my $done, '>', '/run/junk-is-held';
             sleep 60;
+            """;
+
+    /** Begins a drill in a terminal, and makes a change before it says yes. Arguments: crm, the change. */
+    private static final String SLOW_READER = """
+            : >/run/screen
+            {
+                timeout 60 sh -c 'until grep -qF "(y/n)" /run/screen; do sleep 0.1; done' &&
+                    $1 -w $2 >&2 && echo y
+            } | TERM=dumb script -qefc "$1 drill service web --check true" /run/screen
             """;
 
     private WatchedCluster cluster;
@@ -246,14 +256,10 @@ class WatchingIT {
         }
     }
 
-    /** The first check makes the change, and the others fail until it is done. */
     private Output drillAfter(String change) throws IOException {
         var crm = ClusterUnderTest.HOME.resolve("bin/crm") + " --settings "
                 + test.cluster().folder(first).resolve("quorated.conf");
-        first.exec("rm", "-rf", "/run/change");
-        return test.cluster().crm(first, "drill", "service", "web", "--yes", "--check",
-                "if mkdir /run/change; then (" + crm + " -w " + change
-                        + "; : >/run/change/done) & fi; test -e /run/change/done");
+        return first.exec(List.of("sh", "-c", SLOW_READER, "sh", crm, change), Duration.ofMinutes(2));
     }
 
     @Test
