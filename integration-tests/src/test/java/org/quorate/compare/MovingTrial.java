@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.cluster.AnsweredClient;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.ManualPage;
 import org.quorate.crmsh.lab.BundledScript;
@@ -34,6 +35,7 @@ import org.quorate.crmsh.lab.Poller;
 class MovingTrial {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final List<String> NODES = List.of("n1", "n2");
     /** What the page calls /root. */
     private static final String FOLDER = "/run/disk/";
@@ -117,16 +119,8 @@ class MovingTrial {
         }
     }
 
-    /** A request from before the service's start can time out long after it, so it must not count. */
     private Poller served() throws IOException {
-        answeredClient().close();
-        return answeredClient();
-    }
-
-    private Poller answeredClient() throws IOException {
-        var poller = lab.poll(ComparedService.ADDRESS, 80);
-        Awaitility.await("the service answers").atMost(LIMIT).until(() -> poller.good() > 10);
-        return poller;
+        return AnsweredClient.start(lab, Poller.command(ComparedService.ADDRESS, 80, PATIENCE), LIMIT);
     }
 
     private void assertManaged(String resource) throws IOException {

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.cluster.AnsweredClient;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.WebVip;
 import org.quorate.crmsh.lab.LabCommand;
@@ -113,9 +114,7 @@ class PackagesTrial extends PackagedMachines {
         awaitOutput("arb", "/opt/quorate/bin/crm status", "3 of 3 nodes");
         type("arb", "/opt/quorate/bin/crm -F configure load update "
                 + "/opt/quorate/config-examples/web-vip/web-vip.crm");
-        // A request from before the service's start can time out long after it, so it must not count.
-        answeredClient().close();
-        var poller = answeredClient();
+        var poller = AnsweredClient.start(lab, Poller.command("10.77.0.100", 80, PATIENCE), STEP);
         long begun = System.nanoTime();
         var serving = lab.node(poller.last().filter(Poller.Answer::ok).orElseThrow().text());
         var server = WebVip.serverPid(serving);
@@ -135,12 +134,6 @@ class PackagesTrial extends PackagedMachines {
         assertThat(type(serving.name(), "cat /run/address-changes")).doesNotContain("10.77.0.100");
         assertThat(failuresBySecond(answers)).as("failed requests, with %s", type(serving.name(), CAUSES))
                 .isEmpty();
-    }
-
-    private Poller answeredClient() throws IOException {
-        var poller = lab.poll(Poller.command("10.77.0.100", 80, PATIENCE));
-        Awaitility.await("the service answers").atMost(STEP).until(() -> poller.good() > 100);
-        return poller;
     }
 
     private static Map<String, Long> failuresBySecond(List<Poller.Answer> answers) {
