@@ -91,6 +91,10 @@ public record HistoryEvent(long index, Instant at, Kind kind, String node, List<
         return new HistoryEvent(index, time, kind, node, resources, transition, text, facts);
     }
 
+    HistoryEvent saying(String words) {
+        return new HistoryEvent(index, at, kind, node, resources, transition, words, facts);
+    }
+
     public HistoryEvent in(long number) {
         return new HistoryEvent(index, at, kind, node, resources, number, text, facts);
     }

@@ -3,6 +3,7 @@ package org.quorate.history;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
@@ -249,11 +251,11 @@ final class OpenIncident {
         var all = new ArrayList<>(outages);
         downSince.forEach((resource, from) -> all
                 .add(new Outage(resource, from, Duration.ZERO, isCutOff ? End.UNKNOWN : End.NOT_YET, "")));
-        var events = new ArrayList<>(timeline);
-        events.set(0, accounts.cause());
-        if (quorumLost != null) {
-            events.add(1, quorumLost);
-        }
+        var whileTheLogStoodStill = Stream.concat(Stream.ofNullable(quorumLost), accounts.takeovers())
+                .sorted(Comparator.comparing(HistoryEvent::at)).limit(MOST_EVENTS);
+        var events = Stream
+                .of(Stream.of(accounts.cause()), whileTheLogStoodStill, accounts.besidesTheCause(timeline))
+                .flatMap(part -> part).toList();
         return new Incident(number, events, omitted, accounts.corrected(all));
     }
 }

@@ -22,7 +22,9 @@ final class PairAccounts {
     private static final Duration TOGETHER = Duration.ofSeconds(10);
 
     private final List<HistoryEvent> losses = new ArrayList<>();
-    /** The outages that the accounts have, by resource. */
+    /** The UP events of the accounts, by resource. */
+    private final Map<String, HistoryEvent> takeovers = new TreeMap<>();
+    /** The outages that those have ended, by resource. */
     private final Map<String, Incident.Outage> outages = new TreeMap<>();
 
     PairAccounts(HistoryEvent first) {
@@ -51,8 +53,23 @@ final class PairAccounts {
     /** Notes an UP event, which ends an outage if it is part of an account. */
     void served(HistoryEvent up) {
         accounts().filter(account -> account.index() == up.index()).map(PairAccounts::since)
-                .forEach(since -> outages.put(up.resource(), new Incident.Outage(up.resource(), since,
-                        Duration.between(since, up.at()), Incident.End.RECOVERED, up.node())));
+                .forEach(since -> {
+                    takeovers.put(up.resource(), up);
+                    outages.put(up.resource(), new Incident.Outage(up.resource(), since,
+                            Duration.between(since, up.at()), Incident.End.RECOVERED, up.node()));
+                });
+    }
+
+    /** When a node began to serve each resource by itself. No start is in the log for that. */
+    Stream<HistoryEvent> takeovers() {
+        return takeovers.values().stream()
+                .map(up -> up.saying(up.text() + " on " + up.node() + ", which has taken it over by itself"));
+    }
+
+    /** These events without the reports that {@link #cause} stands for. */
+    Stream<HistoryEvent> besidesTheCause(List<HistoryEvent> events) {
+        var lost = cause().node();
+        return events.stream().filter(event -> !losses.contains(event) || !event.node().equals(lost));
     }
 
     private Stream<HistoryEvent> accounts() {

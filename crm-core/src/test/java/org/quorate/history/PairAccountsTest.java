@@ -64,6 +64,13 @@ class PairAccountsTest {
             assertThat(incident.cause().at()).isEqualTo(silent);
             assertThat(incident.outages()).extracting(Incident.Outage::node).containsExactly("n2");
             assertThat(incident.outage()).hasSeconds(3);
+            assertThat(incident.timeline()).filteredOn(event -> event.kind() == HistoryEvent.Kind.NODE_LOST)
+                    .extracting(HistoryEvent::node)
+                    .isEqualTo(wasOnlyCutOff ? List.of("n1", "n2") : List.of("n1"));
+            assertThat(incident.timeline().get(1))
+                    .extracting(HistoryEvent::at, HistoryEvent::node, HistoryEvent::text)
+                    .containsExactly(silent.plusSeconds(3), "n2",
+                            "db serves on n2, which has taken it over by itself");
         });
     }
 }
