@@ -41,7 +41,7 @@ class UnfencedPairIT {
             test.await("the survivor says that it has the data", RECOVERY,
                     () -> test.cluster().crm(survivor, "status").text()
                             .contains("serves data, disk without a majority"));
-            assertThat(test.cluster().crm(survivor, "status").text()).doesNotContain("does not go on");
+            assertThat(test.cluster().crm(survivor, "status").text()).doesNotContain("cannot make a quorum");
             var started = startOn(survivor);
             test.mend();
             assertThat(test.active("data")).isEqualTo(survivor);

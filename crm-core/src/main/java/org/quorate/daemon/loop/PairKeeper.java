@@ -114,7 +114,7 @@ public final class PairKeeper implements AutoCloseable {
         });
         var waiting = state.waiting();
         if (!waiting.isEmpty() && !hasLease && !Stopgaps.isUnfenced(parts.replicated().current())) {
-            notes.add("this node does not go on alone yet: " + waiting);
+            notes.add("this node cannot make a quorum by itself yet: " + waiting);
         }
         return notes;
     }

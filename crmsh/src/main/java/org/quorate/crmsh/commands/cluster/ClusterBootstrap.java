@@ -69,7 +69,7 @@ final class ClusterBootstrap {
         hosts.run(Hosts.HERE, withoutUnusedSetUp() + Hosts.program(words.toArray(String[]::new))).orRefuse()
                 .error().lines()
                 .forEach(session.screen()::errorLine);
-        session.say("the keys and the CA are in " + setup + "; 'crm cluster join' needs them");
+        session.say(setup + " has the key that admits new machines; leave it there until all have joined");
         nodes.forEach(node -> install(Hosts.HERE, node, options));
         start(nodes);
         if (nodes.size() == 1) {
