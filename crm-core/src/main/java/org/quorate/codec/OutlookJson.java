@@ -12,14 +12,15 @@ public final class OutlookJson {
                 .putUnlessEmpty("exposed", Json.texts(outlook.exposed()));
         outlook.lastFailover().ifPresent(last -> fields.put("lastFailover",
                 Json.object().put("incident", last.incident()).put("at", last.at().toString())
-                        .put("cause", last.cause()).put("outage", last.outage().toMillis() + "ms").done()));
+                        .put("cause", last.cause()).put("outage", last.outage().toMillis() + "ms")
+                        .put("partial", last.isPartial()).done()));
         return fields.done();
     }
 
     public static Outlook outlook(JsonAt json) {
         var lastFailover = json.maybe("lastFailover")
                 .map(last -> new Outlook.LastFailover(last.whole("incident"), last.field("at").instant(),
-                        last.text("cause"), last.field("outage").duration()));
+                        last.text("cause"), last.field("outage").duration(), last.flag("partial", false)));
         return new Outlook(json.text("oneMoreLoss", ""), json.list("exposed", JsonAt::text), lastFailover);
     }
 }

@@ -63,7 +63,7 @@ public final class StatusView {
         }
         outlook.lastFailover().ifPresent(last -> page.wrapped("Last failover: ",
                 page.ago(last.at()) + " ago, " + last.cause() + "; "
-                        + Seconds.text(last.outage())
+                        + (last.isPartial() ? "at least " : "") + Seconds.text(last.outage())
                         + " without service. See: crm history incident " + last.incident(),
                 Tone.QUIET));
     }

@@ -11,8 +11,12 @@ public final class Failovers {
     private Tally closed = Tally.NONE;
     private final Incidents incidents = new Incidents(incident -> closed = closed.with(incident));
 
-    /** A failover, and how long clients had no service. */
-    public record Failover(long number, Instant at, String cause, Duration outage) {}
+    /**
+     * A failover, and how long clients had no service.
+     *
+     * @param isPartial whether the outage lacks a resource whose return is not known
+     */
+    public record Failover(long number, Instant at, String cause, Duration outage, boolean isPartial) {}
 
     /** The number and the summed outage of some failovers, and the newest. */
     public record Tally(long count, Duration outage, Optional<Failover> last) {
@@ -26,7 +30,7 @@ public final class Failovers {
                 return this;
             }
             var failover = new Failover(incident.number(), cause.at(), incident.headline(),
-                    incident.outage());
+                    incident.outage(), !incident.outages().stream().allMatch(Incident.Outage::hasEnded));
             return new Tally(count + 1, outage.plus(failover.outage()),
                     last.filter(other -> other.number() > failover.number()).or(() -> Optional.of(failover)));
         }

@@ -46,7 +46,7 @@ public record Incident(long number, List<HistoryEvent> timeline, int omitted, Li
     public Duration outage() {
         var sum = Duration.ZERO;
         var counted = Instant.MIN;
-        var ended = outages.stream().filter(one -> one.end() == End.RECOVERED || one.end() == End.DELETED)
+        var ended = outages.stream().filter(Outage::hasEnded)
                 .sorted(Comparator.comparing(Outage::from)).toList();
         for (var outage : ended) {
             var end = outage.from().plus(outage.length());
@@ -69,7 +69,12 @@ public record Incident(long number, List<HistoryEvent> timeline, int omitted, Li
      * @param length zero while it has not ended
      * @param node where it serves again
      */
-    public record Outage(String resource, Instant from, Duration length, End end, String node) {}
+    public record Outage(String resource, Instant from, Duration length, End end, String node) {
+
+        boolean hasEnded() {
+            return end == End.RECOVERED || end == End.DELETED;
+        }
+    }
 
     /** How an outage ended. UNKNOWN: the history has a gap. */
     public enum End {

@@ -21,6 +21,10 @@ public record Outlook(String oneMoreLoss, List<String> exposed, Optional<LastFai
             "What one more loss would do is not known; see: crm survive",
             List.of(), Optional.empty());
 
-    /** The newest incident that interrupted a service. */
-    public record LastFailover(long incident, Instant at, String cause, Duration outage) {}
+    /**
+     * The newest incident that interrupted a service.
+     *
+     * @param isPartial whether the outage lacks a resource whose return is not known
+     */
+    public record LastFailover(long incident, Instant at, String cause, Duration outage, boolean isPartial) {}
 }

@@ -205,6 +205,24 @@ class IncidentsTest {
     }
 
     @Test
+    void theOutageOfAFailoverIsPartialUntilItsLastResourceServes() {
+        var failovers = new Failovers();
+        failovers.take(HistoryEvent.of(1, past.tick(), HistoryEvent.Kind.NODE_LOST, "").on(Story.n("n1")));
+        for (var resource : List.of("disk", "db")) {
+            failovers.take(HistoryEvent.of(1, past.now, HistoryEvent.Kind.DOWN, "").about(List.of(resource)));
+        }
+
+        var isPartial = new ArrayList<Boolean>();
+        for (var resource : List.of("disk", "db")) {
+            failovers.take(HistoryEvent.of(2, past.tick(), HistoryEvent.Kind.UP, "").on(Story.n("n2"))
+                    .about(List.of(resource)));
+            isPartial.add(failovers.tally().last().orElseThrow().isPartial());
+        }
+
+        assertThat(isPartial).containsExactly(true, false);
+    }
+
+    @Test
     void theFailuresAfterThatOfADrillAreReal() {
         past.apply(
                 new Command.Drill("drill", Mishap.SERVICE, Story.n("n1"), "", "db", Duration.ZERO, past.now));

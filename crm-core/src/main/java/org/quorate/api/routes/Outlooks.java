@@ -51,7 +51,8 @@ public final class Outlooks {
         boolean holds = status.quorum().isQuorate() && known.members().equals(members(state));
         return new Outlook(isSettled ? known.sentence() : "", holds ? known.exposed() : List.of(),
                 control.history().failovers().last().map(
-                        one -> new Outlook.LastFailover(one.number(), one.at(), one.cause(), one.outage())));
+                        one -> new Outlook.LastFailover(one.number(), one.at(), one.cause(), one.outage(),
+                                one.isPartial())));
     }
 
     private void rehearse(ClusterState state, Instant now) {

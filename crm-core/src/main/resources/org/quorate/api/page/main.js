@@ -49,7 +49,7 @@ function verdict() {
     outlook && status.quorum.quorate && html('p', outlook.problems.filter(text => !repeated.includes(text)).slice(0, 5).map(sentence).join(' ')),
     outlook && html('p', (outlook.oneMoreLoss || '').replace(/[;,] see: .*/, '.').replace(/^For what.*/, '')),
     ...(status.unsafe || []).map(text => html('p.bad', `Unsafe: ${text}`)),
-    last && html('p.quiet', `Last failover ${when(last.at)}: ${last.cause}; ${seconds(millis(last.outage))} without service.`)));
+    last && html('p.quiet', `Last failover ${when(last.at)}: ${last.cause}; ${last.partial ? 'at least ' : ''}${seconds(millis(last.outage))} without service.`)));
 }
 
 function draw() {

@@ -21,7 +21,7 @@ export interface Status {
 }
 export interface Outlook {
   user: string; right: string; level: string; problems: string[]; oneMoreLoss?: string; exposed?: string[];
-  lastFailover?: { incident: number; at: string; cause: string; outage: string };
+  lastFailover?: { incident: number; at: string; cause: string; outage: string; partial?: boolean };
 }
 export interface Effect { resource: string; steps: { does: string; node: string }[]; noticed: boolean; interruption?: string }
 export interface Plan { unforeseen?: string; effects?: Effect[]; starts?: Effect[] }

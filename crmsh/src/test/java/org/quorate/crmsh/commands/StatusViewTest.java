@@ -3,12 +3,21 @@ package org.quorate.crmsh.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.OutlookJson;
 import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.session.Screen;
 import org.quorate.display.StatusView;
+import org.quorate.status.Outlook;
 
 /** Compares rendered status pages with their expected text. */
 class StatusViewTest {
@@ -48,6 +57,20 @@ class StatusViewTest {
     private static String page(Screen.Traits traits, String status) {
         return new StatusView(traits.viewport())
                 .render(StatusJson.status(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8)))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, at least 35 s", "false, 35 s"})
+    void anOutageThatHasNotEndedIsALowerBound(boolean isPartial, String time) {
+        var last = new Outlook.LastFailover(7, Instant.EPOCH, "n2 was lost", Duration.ofSeconds(35),
+                isPartial);
+        var sent = OutlookJson.json(new Outlook("", List.of(), Optional.of(last)));
+
+        var page = new StatusView(new Screen.Traits(200, true, true, false, false).viewport()).render(
+                StatusJson.status(JsonAt.root(Json.read(STATUS.getBytes(StandardCharsets.UTF_8)))), Set.of(),
+                OutlookJson.outlook(JsonAt.root(sent)));
+
+        assertThat(page).contains("n2 was lost; " + time + " without service");
     }
 
     @Test
