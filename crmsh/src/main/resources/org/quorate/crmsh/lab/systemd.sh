@@ -31,4 +31,7 @@ TTYPath=/dev/console
 Environment=HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin
 TasksMax=infinity
 END
+# systemd does this on a real machine, but not where it sees the files of a container. Without it a sandboxed
+# unit, such as logind, keeps every file system that was mounted at its start, and with it the device.
+mount --make-rshared /
 exec /lib/systemd/systemd --log-target=kmsg --show-status=0
