@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Matcher;
-import org.quorate.agent.ExitCode;
 import org.quorate.display.Paint.Tone;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Failures;
@@ -36,15 +35,10 @@ public record StatusFailures(StatusPage page, Paint paint) {
                 text.replaceFirst("%s", Matcher.quoteReplacement(String.join(", ", where))), Tone.WARNING));
     }
 
-    /** Degraded results are also listed among the failures, for older shells. */
-    private static boolean isWarning(Troubles.Failure failed) {
-        return failed.last().filter(last -> ExitCode.of(last.exit()).isDegraded()).isPresent();
-    }
-
     private void failures(List<ResourceLine> resources) {
         var found = new ArrayList<Runnable>();
         for (var resource : resources) {
-            resource.troubles().failures().stream().filter(failure -> !isWarning(failure))
+            resource.troubles().realFailures()
                     .forEach(failure -> found.add(() -> failure(resource.id(), failure)));
         }
         if (!found.isEmpty()) {

@@ -29,6 +29,11 @@ public record OpRecord(ActionId action, int exit, Status status, Instant at, Dur
 
     /** Whether the resource runs degraded. {@code exitReason} then describes the problem. */
     public boolean isDegraded() {
+        return isDegraded(exit);
+    }
+
+    /** Whether a result with that exit code is degraded. */
+    public static boolean isDegraded(int exit) {
         return ExitCode.of(exit).isDegraded();
     }
 

@@ -177,12 +177,12 @@ public record Assessment(Level level, List<String> problems) {
             (isMinor ? degraded : critical).add(id + (resource.running().isEmpty()
                     ? " is stopped"
                     : " has failed"));
-        } else if (!resource.troubles().failures().isEmpty()) {
-            degraded.add(id + " has failed on " + resource.troubles().failures().getFirst().node());
+        } else if (!resource.troubles().realFailures().isEmpty()) {
+            degraded.add(id + " has failed on " + resource.troubles().realFailures().getFirst().node());
         } else if (!resource.troubles().blocked().isEmpty() && !resource.isStopWanted()
                 && status.transition().isSettled()) {
             degraded.add(id + " is blocked");
-        } else if (!resource.troubles().warnings().isEmpty()) {
+        } else if (!resource.troubles().warnings().isEmpty() || !resource.troubles().failures().isEmpty()) {
             degraded.add(id + " is degraded");
         } else if ((resource.isUnmanaged() || resource.isInMaintenance())
                 && !status.remarks().isInMaintenance()) {

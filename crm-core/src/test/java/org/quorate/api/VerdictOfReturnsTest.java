@@ -99,6 +99,14 @@ class VerdictOfReturnsTest {
         assertThat(verdictOn(story).problems()).contains("disk is being demoted on n1");
     }
 
+    @Test
+    void aMonitorThatReportsDegradedIsNoFailure() {
+        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
+                .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 190);
+
+        assertThat(verdictOn(story)).isEqualTo(new Assessment(Level.DEGRADED, List.of("db is degraded")));
+    }
+
     private Assessment verdictOn(Story story) {
         control.change(_ -> story.state());
         control.decide(DecisionViews.of(story.state(), Scheduler.schedule(story.state(), Story.NOON)));

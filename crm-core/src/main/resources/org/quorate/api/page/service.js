@@ -7,7 +7,7 @@ import { button, html, sentence, when } from './dom.js';
 import { drill } from './drill.js';
 import { condition } from './nodes.js';
 import { current } from './scene.js';
-import { isTurnedOff, servicesOf, standing } from './standing.js';
+import { isTurnedOff, realFailures, servicesOf, standing } from './standing.js';
 
 /** @typedef {import('./types').Resource} Resource */
 /** @typedef {import('./types').Service} Service */
@@ -23,7 +23,7 @@ function part(member, definitions) {
   return html('li.part', html('div.row', html('b', member.primitive), html('span.quiet', member.agent), html(`span.pill.end.${tone}`, word)),
     html('dl', ...parameters.flatMap(([name, value]) => [html('dt', name), html('dd', value)])),
     ...(member.warnings || []).map(warning => html('p.warn', `On ${warning.node}: ${warning.why}`)),
-    ...(member.failed || []).map(({ operation, node, count, why, at }) => html('p.bad',
+    ...realFailures(member).map(({ operation, node, count, why, at }) => html('p.bad',
       `Its ${operation.replace(/_\d+$/, '')} has failed on ${node}${count > 1 && count < 1e6 ? ` ${count} times` : ''}${at ? `, last at ${when(at)}` : ''}. ${sentence(why || '')}`)));
 }
 

@@ -3,7 +3,7 @@ import { configured, oneLoss, served } from './asked.js';
 import { button, html, when } from './dom.js';
 import { matching, more } from './search.js';
 import { explain } from './service.js';
-import { servicesOf } from './standing.js';
+import { realFailures, servicesOf } from './standing.js';
 import { strip } from './strip.js';
 import { fateOf } from './survive.js';
 
@@ -67,7 +67,7 @@ function row(service, found, ...details) {
   const parts = top.primitive ? top.agent : `${top.group ? 'group' : 'clone'} of ${members.map(member => member.primitive).join(', ')}`;
   const made = html(`li.service.${tone}`,
     html('div', html('div.row', button('button.name', `service ${id}`, () => explain(id), id), html('span.pill', word),
-      members.some(member => member.failed) && html('span.pill.warn', 'has failed')),
+      members.some(member => realFailures(member).length > 0) && html('span.pill.warn', 'has failed')),
     found.length > 0 && html('p', html('code', found.join(', '))), html('p.quiet', parts)),
     place(service), ...details);
   made.dataset.service = id;

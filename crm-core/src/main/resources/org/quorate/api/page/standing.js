@@ -7,6 +7,17 @@
 /** The agents whose resources serve no client. */
 const HELPER = /^stonith:|:(Check|ping|pingd|ethmonitor|MysqlPosition)$/;
 
+/** The exit codes by which a monitor says that its resource runs, but needs attention. */
+const DEGRADED = [190, 191];
+
+/**
+ * The failures of a resource without its degraded results, which are among its warnings too.
+ * @param {Resource} resource
+ */
+export function realFailures(resource) {
+  return (resource.failed || []).filter(({ exit = 0 }) => !DEGRADED.includes(exit));
+}
+
 /** @param {Resource} resource */
 export function idOf(resource) {
   return resource.primitive || resource.group || resource.clone || '';

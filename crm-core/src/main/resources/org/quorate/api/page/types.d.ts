@@ -1,6 +1,6 @@
 // The parts of the API's replies that the page reads; see docs/reference/api.md.
 export interface Place { node: string; role: string; since?: string; failing?: boolean; stopFailed?: boolean; lastKnown?: boolean }
-export interface Failure { node: string; operation: string; count: number; why?: string; at?: string }
+export interface Failure { node: string; operation: string; count: number; exit?: number; why?: string; at?: string }
 export interface Resource {
   primitive?: string; group?: string; clone?: string; agent?: string; in?: string; targetRole?: string;
   managed?: boolean; maintenance?: boolean; pending?: string; members?: string[]; member?: string; promotable?: boolean;
