@@ -25,7 +25,14 @@ class IdleTrial {
     void bothVersionsIdleSideBySide() throws IOException {
         var home = Path.of(Objects.requireNonNull(System.getenv("QUORATE_EARLIER"), "run ./verify --idle"));
         try (var earlier = Lab.open(ComparedCluster.NODES); var present = Lab.open(ComparedCluster.NODES)) {
-            var clusters = List.of(start(earlier, home), start(present, ClusterUnderTest.HOME));
+            var clusters = List.of(setUp(earlier, home), setUp(present, ClusterUnderTest.HOME));
+            // A daemon costs less as it ages, so the two of each name start together.
+            for (int place = 0; place < earlier.nodes().size(); place++) {
+                clusters.getFirst().startDaemon(earlier.nodes().get(place));
+                clusters.getLast().startDaemon(present.nodes().get(place));
+            }
+            awaitJoins(clusters.getFirst(), earlier);
+            awaitJoins(clusters.getLast(), present);
 
             var costs = IdleCost
                     .of(Stream.concat(earlier.nodes().stream(), present.nodes().stream()).toList());
@@ -37,17 +44,15 @@ class IdleTrial {
         }
     }
 
-    private static LabCluster start(Lab lab, Path home) throws IOException {
-        var cluster = LabCluster.setUp(lab,
-                new LabCluster.Plan("idle", home, List.of(), LabCluster.Security.TLS));
-        for (var node : lab.nodes()) {
-            cluster.startDaemon(node);
-        }
+    private static LabCluster setUp(Lab lab, Path home) throws IOException {
+        return LabCluster.setUp(lab, new LabCluster.Plan("idle", home, List.of(), LabCluster.Security.TLS));
+    }
+
+    private static void awaitJoins(LabCluster cluster, Lab lab) {
         for (var node : lab.nodes()) {
             await().atMost(Duration.ofMinutes(1)).pollInterval(Duration.ofSeconds(1))
                     .until(() -> cluster.logTail(node, 100).contains("joined node="));
         }
-        return cluster;
     }
 
     private static void say(String version, List<IdleCost.OfNode> costs) {
