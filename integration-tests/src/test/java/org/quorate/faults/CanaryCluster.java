@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.cluster.SecondNetwork;
@@ -29,6 +30,9 @@ final class CanaryCluster extends StormCluster {
             "monitor.pl", "evict.pl", "stalls.pl", "bad-disk.c", "boot.sh");
     /** More than the signs of five seconds, in bytes. */
     private static final int RECENT = 1 << 20;
+    /** The same for one of many canaries. */
+    private static final int RECENT_OF_ONE = 1 << 14;
+    private static final String SIGNS = "signs";
 
     private final StormRound round;
     private final Path pages = Path.of("target/storm/pages-" + ProcessHandle.current().pid())
@@ -50,8 +54,8 @@ final class CanaryCluster extends StormCluster {
         if (!lab().hasCgroups()) {
             throw new IOException("a storm needs root and a writable cgroup v2 mount");
         }
-        lab().runInHolder("mkdir " + FOLDER + "; cd " + FOLDER + "; touch signs daemons verdicts;"
-                + " chmod 666 signs");
+        lab().runInHolder("mkdir " + FOLDER + "; cd " + FOLDER + "; touch daemons verdicts "
+                + String.join(" ", filesOfSigns()) + "; chmod 666 signs*");
         for (var program : PROGRAMS) {
             Files.writeString(file(program), BundledScript.of(CanaryCluster.class, program));
         }
@@ -142,7 +146,24 @@ final class CanaryCluster extends StormCluster {
 
     @Override
     String trace(String name) throws IOException {
-        return Files.readString(file(name));
+        if (!name.equals(SIGNS)) {
+            return Files.readString(file(name));
+        }
+        var signs = new StringBuilder();
+        for (var each : filesOfSigns()) {
+            var text = Files.readString(file(each));
+            signs.append(text, 0, text.lastIndexOf('\n') + 1);
+        }
+        return signs.toString();
+    }
+
+    private List<String> filesOfSigns() {
+        return Stream.concat(Stream.of(SIGNS), round.services().stream().map(this::fileOf)).distinct()
+                .toList();
+    }
+
+    private String fileOf(StormService service) {
+        return round.machine().has(Trait.OWN_FILES) ? SIGNS + "-" + service.name() : SIGNS;
     }
 
     @Override
@@ -156,19 +177,22 @@ final class CanaryCluster extends StormCluster {
 
     @Override
     List<String> unhealthy(List<String> wanted) throws IOException {
-        return HealingJudge.objections(wanted, signsSince(Micros.now() - NoHarmJudge.GONE));
+        long moment = Micros.now() - NoHarmJudge.GONE;
+        var signs = new ArrayList<Sign>();
+        for (var name : filesOfSigns()) {
+            lastSigns(name).stream().filter(sign -> sign.at() >= moment).forEach(signs::add);
+        }
+        return HealingJudge.objections(wanted, signs);
     }
 
-    private List<Sign> signsSince(long moment) throws IOException {
-        try (var trace = new RandomAccessFile(file("signs").toFile(), "r")) {
+    private List<Sign> lastSigns(String name) throws IOException {
+        try (var trace = new RandomAccessFile(file(name).toFile(), "r")) {
             long length = trace.length();
-            var bytes = new byte[(int) Math.min(length, RECENT)];
+            var bytes = new byte[(int) Math.min(length, name.equals(SIGNS) ? RECENT : RECENT_OF_ONE)];
             trace.seek(length - bytes.length);
             trace.readFully(bytes);
             var text = new String(bytes, StandardCharsets.UTF_8);
-            return Sign.read(text.substring(text.indexOf('\n') + 1)).stream()
-                    .filter(sign -> sign.at() >= moment)
-                    .toList();
+            return Sign.read(text.substring(text.indexOf('\n') + 1));
         }
     }
 
@@ -184,7 +208,7 @@ final class CanaryCluster extends StormCluster {
         }
         // Together the services wake about 2,000 times a second at most.
         int tickMs = Math.max(5, round.machine().resources() / 2);
-        round.services().forEach(service -> text.append(service.definition(FOLDER, tickMs)));
+        round.services().forEach(service -> text.append(service.definition(FOLDER, fileOf(service), tickMs)));
         Files.writeString(file("storm.crm"), text);
         return FOLDER + "/storm.crm";
     }

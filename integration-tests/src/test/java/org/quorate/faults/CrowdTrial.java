@@ -54,8 +54,11 @@ class CrowdTrial {
                     Duration.ofMillis(millis)));
         }
 
+        var machine = new StormMachine(CROWDED.crowd(), CROWDED.resources(),
+                List.of(StormMachine.Trait.OWN_FILES));
+
         var result = play(
-                new StormRound(StormRound.SCRIPTED, StormShape.THREE, CROWDED, blackouts, NO_CHORE));
+                new StormRound(StormRound.SCRIPTED, StormShape.THREE, machine, blackouts, NO_CHORE));
 
         assertUntouched(result, "8 blackouts of 0.2 to 3 s");
     }

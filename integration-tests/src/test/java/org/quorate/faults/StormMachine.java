@@ -24,7 +24,12 @@ record StormMachine(int crowd, int resources, List<Trait> traits, Optional<Recip
         /** The data nodes have kernels of their own, and run MySQL on DRBD. No seed draws this. */
         VIRTUAL,
         /** The second link is another subnet on the same wire. {@link Variation} draws it. */
-        TWO_LINKS
+        TWO_LINKS,
+        /**
+         * Each canary writes to a file of its own. One that waits for the lock of a common file cannot be
+         * paused, and is rightly killed. No seed draws this, so that storms meet that case.
+         */
+        OWN_FILES
     }
 
     static final Duration SLOW_SYNC = Duration.ofMillis(100);

@@ -3,6 +3,7 @@ package org.quorate.faults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -33,11 +34,8 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
         var dice = new SplittableRandom(seed);
         var machine = new StormMachine(oneOf(dice, List.of(0, 0, 0, 300, 1000, 5000)),
                 oneOf(dice, List.of(1, 8, 8, 8, 8, 8, 30, 200)),
-                Stream.of(StormMachine.Trait.values())
-                        .filter(trait -> trait != StormMachine.Trait.VIRTUAL
-                                && trait != StormMachine.Trait.TWO_LINKS
-                                && dice.nextInt(7) == 0)
-                        .toList());
+                EnumSet.range(StormMachine.Trait.BUSY, StormMachine.Trait.NO_CGROUP).stream()
+                        .filter(_ -> dice.nextInt(7) == 0).toList());
         return Variation.of(draw(seed, shape, machine, dice), dice);
     }
 

@@ -72,10 +72,10 @@ record StormService(String name, Kind kind, Manner manner, String home) {
         return List.copyOf(all.subList(0, count));
     }
 
-    /** Its lines for {@code crm configure}. It leaves a sign every {@code tickMs}. */
-    String definition(String folder, int tickMs) {
+    /** Its lines for {@code crm configure}. It leaves a sign in that file every {@code tickMs}. */
+    String definition(String folder, String file, int tickMs) {
         var canary = "ocf:quorate:anything params binfile=/usr/bin/perl cmdline_options=\"" + folder
-                + "/canary.pl " + folder + "/signs " + name + " " + tickMs + " " + manner + "\"";
+                + "/canary.pl " + folder + "/" + file + " " + name + " " + tickMs + " " + manner + "\"";
         return "primitive " + name + " " + switch (kind) {
             case PAUSED -> canary;
             case STOPPED -> canary + " meta on-lease-loss=stop";
