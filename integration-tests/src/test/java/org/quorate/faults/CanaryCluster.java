@@ -151,8 +151,7 @@ final class CanaryCluster extends StormCluster {
         }
         var signs = new StringBuilder();
         for (var each : filesOfSigns()) {
-            var text = Files.readString(file(each));
-            signs.append(text, 0, text.lastIndexOf('\n') + 1);
+            signs.append(Sign.wholeLines(Files.readString(file(each))));
         }
         return signs.toString();
     }

@@ -99,7 +99,7 @@ sealed class DrbdCluster extends StormCluster permits DatabaseCluster {
             var text = Files.exists(file(node, name))
                     ? Files.readString(file(node, name), StandardCharsets.ISO_8859_1)
                     : "";
-            whole.append(text, 0, text.lastIndexOf('\n') + 1);
+            whole.append(Sign.wholeLines(text));
         }
         return whole.toString();
     }

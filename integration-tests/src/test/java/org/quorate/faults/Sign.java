@@ -19,8 +19,12 @@ record Sign(String node, String resource, long born, long at) {
 
     /** The words of each whole line of a trace. */
     static List<String[]> words(String trace) {
-        return trace.substring(0, trace.lastIndexOf('\n') + 1).lines().map(line -> line.split(" ", -1))
-                .toList();
+        return wholeLines(trace).lines().map(line -> line.split(" ", -1)).toList();
+    }
+
+    /** A trace without the line that is being written. */
+    static String wholeLines(String trace) {
+        return trace.substring(0, trace.lastIndexOf('\n') + 1);
     }
 
     /** The same for all signs of one start. */
