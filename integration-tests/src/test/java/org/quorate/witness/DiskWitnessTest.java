@@ -24,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.Vault;
+import org.quorate.agent.WitnessProbe;
+import org.quorate.daemon.witness.WitnessProbes;
 import org.quorate.daemon.witness.WitnessStores;
 import org.quorate.witness.WitnessEffect.Upkeep;
 
@@ -143,6 +145,24 @@ class DiskWitnessTest {
                         + Files.createSymbolicLink(folder.resolve("alias"), Path.of(disk.device()))))))
                 .contains("the same disk");
         assertThat(disk.checksum()).isEqualTo(before);
+    }
+
+    /** The kernel lets one process at a time claim a disk. This one holds its claim long enough to be met. */
+    @Test
+    void twoNamesOfOneDiskDoNotFindEachOtherInTheWay() throws IOException {
+        var disk = disk(512);
+        var alias = Files.createSymbolicLink(folder.resolve("alias"), Path.of(disk.device()));
+        var device = device(Map.of("devices", disk.device() + "," + alias));
+        var stores = pair.of(N1);
+        var script = Files.readString(stores.script());
+        var claimed = "return ($size, '') if $verb eq 'claim';";
+        assertThat(script).contains(claimed);
+        var slow = Files.writeString(folder.resolve("slow.pl"),
+                script.replace(claimed, "select(undef, undef, undef, 0.3) if $verb eq 'claim'; " + claimed));
+        var probes = new WitnessProbes(new WitnessStores(stores.signer(), stores.vault(), slow, folder));
+
+        assertThat(probes.take(new WitnessProbe("id", WitnessProbe.Step.INSPECT, device,
+                new TreeMap<>(Map.of("n1", "boot of n1", "n2", "boot of n2")), false))).isEmpty();
     }
 
     @Test

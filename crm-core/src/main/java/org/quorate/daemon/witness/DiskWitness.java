@@ -70,7 +70,7 @@ final class DiskWitness implements WitnessStore {
 
     @Override
     public void inspect(WitnessProbe probe) throws IOException {
-        onAll((_, disk) -> disk.inspect(probe));
+        inTurn(disks.sequencedKeySet(), (_, disk) -> disk.inspect(probe));
     }
 
     @Override
@@ -88,7 +88,7 @@ final class DiskWitness implements WitnessStore {
         inTurn(disks.sequencedKeySet().reversed(), (_, disk) -> disk.undo());
     }
 
-    /** Two names may mean one disk, which must be left as it was. */
+    /** Two names may mean one disk, which only one of them can claim, and which must be left as it was. */
     private void inTurn(Collection<String> names, Task task) throws IOException {
         require(names.stream().flatMap(name -> on(List.of(name), task).stream()).toList());
     }
