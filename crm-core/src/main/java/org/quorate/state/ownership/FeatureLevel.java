@@ -63,8 +63,11 @@ public final class FeatureLevel {
      */
     public static final int ZONES = 17;
 
+    /** Evidence about boots, fence devices and watchdogs, and a failure-detection that the cluster finds. */
+    public static final int EVIDENCE = 18;
+
     /** The highest level that this version supports. */
-    public static final int NEWEST = ZONES;
+    public static final int NEWEST = EVIDENCE;
 
     private FeatureLevel() {}
 
