@@ -93,7 +93,7 @@ final class LeaderChanges {
         }
     }
 
-    /** Ratis changes its role, takes a term and stores it under this lock, so no change is half done. */
+    /** Under this lock no vote or change of role is half done. Only an election of Ratis' own ignores it. */
     long term() {
         synchronized (division) {
             return division.getInfo().getCurrentTerm();

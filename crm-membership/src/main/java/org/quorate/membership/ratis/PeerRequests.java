@@ -16,6 +16,7 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
 import org.quorate.membership.grpc.GrpcServer;
@@ -85,7 +86,7 @@ final class PeerRequests {
         var division = divisionFor(request.getServerRequest());
         var replied = request.getEntriesCount() == 0
                 ? server.appendEntriesAsync(request)
-                : appendBatch(request);
+                : appendBatch(division, request);
         return replied.thenApply(reply -> {
             long flushed = division.getRaftLog().getFlushIndex();
             return reply.getMatchIndex() > flushed ? reply.toBuilder().setMatchIndex(flushed).build() : reply;
@@ -104,13 +105,32 @@ final class PeerRequests {
                         .build();
     }
 
-    /** The log must not change while a snapshot is held against it. */
-    private synchronized CompletableFuture<AppendEntriesReplyProto> appendBatch(
-            AppendEntriesRequestProto batch)
-            throws IOException {
-        var replied = server.appendEntriesAsync(batch);
-        openBatches.incrementAndGet();
-        return replied.whenComplete((_, _) -> openBatches.decrementAndGet());
+    /**
+     * Checks the leader's term and appends in one step. Ratis leaves the division's monitor between the two.
+     * A vote in that gap would go to a candidate that lacks entries which this voter then acknowledges.
+     *
+     * <p>A leader or candidate first steps down, through a request without entries. Ratis then waits for
+     * threads that need the monitor. This object's own lock keeps the log from changing under a snapshot.
+     */
+    private synchronized CompletableFuture<AppendEntriesReplyProto> appendBatch(RaftServer.Division division,
+            AppendEntriesRequestProto batch) throws IOException {
+        if (wouldStepDown(division, batch)) {
+            var _ = server.appendEntriesAsync(
+                    batch.toBuilder().clearEntries().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build());
+        }
+        synchronized (division) {
+            if (wouldStepDown(division, batch)) {
+                throw new IOException("this voter does not follow the sender yet");
+            }
+            var replied = server.appendEntriesAsync(batch);
+            openBatches.incrementAndGet();
+            return replied.whenComplete((_, _) -> openBatches.decrementAndGet());
+        }
+    }
+
+    private static boolean wouldStepDown(RaftServer.Division division, AppendEntriesRequestProto batch) {
+        var info = division.getInfo();
+        return (info.isLeader() || info.isCandidate()) && batch.getLeaderTerm() >= info.getCurrentTerm();
     }
 
     private RaftServer.Division divisionFor(RaftRpcRequestProto request) throws IOException {

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -18,7 +17,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.LifeCycle;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.Link;
@@ -39,7 +37,6 @@ public final class RatisAgreedLog implements LogControl {
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration TOKEN_LIMIT = Duration.ofSeconds(10);
     static final Duration CLOSE_LIMIT = Duration.ofSeconds(30);
-    private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
     private final VoterMarker marker;
     private final RaftGroupId group;
@@ -74,7 +71,7 @@ public final class RatisAgreedLog implements LogControl {
     }
 
     private record Started(RatisStateMachine machine, LogListener listener, long lifeToken,
-            RivalElection rival) {}
+            RivalElection rival, TermWrites terms) {}
 
     /** Where an opening of the replica takes up the state, and whom it tells if it breaks down. */
     record Opening(Resumption from, Consumer<Breakdown> broken) {}
@@ -121,11 +118,12 @@ public final class RatisAgreedLog implements LogControl {
             var division = server.getDivision(RaftGroupId.valueOf(marker.cluster()));
             limits.follow(division);
             ReplicaStart.startOrClose(server, division, machine);
+            var terms = TermWrites.of(division.getRaftLog(), division.getRaftStorage());
             if (marker.log() != VoterMarker.Log.FORMATTED) {
                 marker.formatted().write(settings.dataFolder());
             }
             var log = new RatisAgreedLog(marker, server, clientId,
-                    new Started(machine, listener, token, rival));
+                    new Started(machine, listener, token, rival, terms));
             peerAddresses.knownBy(log.peers::known);
             isAlone.set(() -> warrant.isPresent() && log.replicas().equals(Set.of(settings.self())));
             log.connections.keepTesting(log.peers::known);
@@ -274,6 +272,11 @@ public final class RatisAgreedLog implements LogControl {
         return leaderChanges.term();
     }
 
+    /** The newest term that this replica has tried to store. A write that is under way is waited for. */
+    long writtenTerm() {
+        return started.terms().newestTerm();
+    }
+
     /** Whether the replica has ended, so that another may use its files. May be called again. */
     synchronized boolean closeInTime() {
         if (!closing) {
@@ -292,14 +295,6 @@ public final class RatisAgreedLog implements LogControl {
     }
 
     private void closeServer() {
-        try {
-            server.close();
-        } catch (IOException e) {
-            LOG.warn("the log was not closed cleanly: {}", e.getMessage());
-        }
-        // Ratis returns at once if one of its own threads has begun to close the replica.
-        while (division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSING) {
-            LockSupport.parkNanos(CLOSE_POLL.toNanos());
-        }
+        ReplicaClosing.close(server, division);
     }
 }

@@ -11,7 +11,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.AwaitForSignal;
+import org.apache.ratis.util.AwaitToRun;
 
 /**
  * All that Quorate takes from Ratis by reflection. Each use mends a fault; docs/design/ratis.md names it and
@@ -25,6 +28,8 @@ final class RatisInternals {
     private static final Field UPDATER = field(STATE.getType(), "stateMachineUpdater");
     private static final Field UPDATER_SIGNAL = field(hidden("StateMachineUpdater"), "awaitForSignal");
     private static final Field LOG_LOCK = field(RaftLogBase.class, "lock");
+    private static final Field LOG_STORAGE = field(SegmentedRaftLog.class, "storage");
+    private static final Field LOG_EVICTION = field(SegmentedRaftLog.class, "cacheEviction");
     private static final Method STAND = method(DIVISION, "changeToCandidate", boolean.class);
     private static final Method STEP_DOWN = method(hidden("LeaderStateImpl"), "submitStepDownEvent",
             long.class, LeaderState.StepDownReason.class);
@@ -47,6 +52,19 @@ final class RatisInternals {
     /** Ratis offers this lock only by waiting for it. */
     static Lock readLock(RaftLog log) {
         return reflect(() -> ((ReadWriteLock) LOG_LOCK.get(log)).readLock());
+    }
+
+    /** Replaces the storage through which the log stores terms and votes. */
+    static void storeIn(RaftLog log, RaftStorage storage) {
+        var _ = reflect(() -> {
+            LOG_STORAGE.set(log, storage);
+            return storage;
+        });
+    }
+
+    /** The thread that drops old segments from memory. */
+    static AwaitToRun cacheEviction(RaftLog log) {
+        return reflect(() -> (AwaitToRun) LOG_EVICTION.get(log));
     }
 
     /** Starts an election without a pre-vote. The public request is refused after any failed election. */

@@ -142,7 +142,7 @@ final class ReplicaOpenings {
     }
 
     private Optional<String> unstoredTerm() {
-        long term = last().term();
+        long term = last().writtenTerm();
         return TermFile.hasReached(termFile(), term)
                 ? Optional.empty()
                 : Optional.of("term " + term + " could not be stored in " + termFile());

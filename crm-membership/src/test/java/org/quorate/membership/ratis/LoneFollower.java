@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
@@ -50,18 +52,28 @@ final class LoneFollower {
     }
 
     RaftServer open(Path data, StateMachine machine) throws IOException {
+        return open(data, machine, _ -> {});
+    }
+
+    RaftServer open(Path data, StateMachine machine, Consumer<RaftProperties> change) throws IOException {
         var self = new NodeName("follower");
         var settings = new LogSettings(self, new TreeMap<>(Map.of(self, address)), data, Timings.DEFAULT);
         var parameters = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
                 Optional.empty(),
                 _ -> _ -> Optional.empty()).asParameters();
+        var properties = RaftOptions.of(settings, Duration.ofSeconds(1));
+        change.accept(properties);
         return RaftServer.newBuilder().setServerId(follower.getId()).setGroup(group)
-                .setProperties(RaftOptions.of(settings, Duration.ofSeconds(1))).setParameters(parameters)
+                .setProperties(properties).setParameters(parameters)
                 .setStateMachine(machine).setOption(RaftStorage.StartupOption.FORMAT).build();
     }
 
     RaftLog logOf(RaftServer server) throws IOException {
-        return server.getDivision(group.getGroupId()).getRaftLog();
+        return replicaOf(server).getRaftLog();
+    }
+
+    RaftServer.Division replicaOf(RaftServer server) throws IOException {
+        return server.getDivision(group.getGroupId());
     }
 
     private static RaftPeer peer(String id, HostPort address) {
