@@ -92,7 +92,9 @@ public final class Haresources {
         problems.addAll(settings.problems());
         var leftOut = new ArrayList<>(reader.primitives.leftOut());
         leftOut.addAll(settings.leftOut());
-        boolean isShared = mayRunTwice(settings, lines) && !reader.tops.isEmpty();
+        var data = lines.stream().flatMap(words -> words.stream().skip(1)).map(ResourceItem::of)
+                .filter(ScriptAgents::mayKeepData).map(ResourceItem::script).distinct().toList();
+        boolean isShared = reader.tookOverWithoutProof() && data.isEmpty();
         if (isShared) {
             reader.tops.forEach(top -> reader.setMeta(top, "exclusivity", "at-least-one"));
             leftOut.add(lines.getFirst().getFirst().problem(RUNS_TWICE));
@@ -106,19 +108,25 @@ public final class Haresources {
         var configuration = Configuration.EMPTY.withNodes(List.copyOf(reader.nodes.values()))
                 .withResources(reader.resources).withConstraints(reader.constraints);
         var notes = configuration.nodes().size() == 2 && !isShared
-                ? List.of(new Problem("",
-                        "two machines: these resources fail over only with a fence device or "
-                                + "an arbiter; an address without data needs neither if it has "
-                                + "exclusivity=at-least-one"))
+                ? List.of(new Problem("", reader.noteOnTwoMachines(data)))
                 : List.<Problem>of();
         return new Imported(configuration, notes, leftOut, problems);
     }
 
-    /** Two nodes without stonith took over without proof. That is kept, unless the file has data. */
-    private static boolean mayRunTwice(HaCf settings, List<List<Word>> lines) {
-        return settings.nodes().size() == 2 && settings.fencing() == HaCf.Fencing.NONE
-                && lines.stream().flatMap(words -> words.stream().skip(1)).map(ResourceItem::of)
-                        .noneMatch(ScriptAgents::seemsToKeepData);
+    /** Two nodes without stonith did. That is kept only if all entries are known to keep no data. */
+    private boolean tookOverWithoutProof() {
+        return settings.nodes().size() == 2 && settings.fencing() == HaCf.Fencing.NONE && !tops.isEmpty();
+    }
+
+    /** @param data the scripts that may keep data */
+    private String noteOnTwoMachines(List<String> data) {
+        return "two machines: these resources fail over only with a fence device or an arbiter"
+                + (tookOverWithoutProof() && disks.isEmpty()
+                        ? ", because " + String.join(", ", data) + " may keep data; if a line keeps none, "
+                                + "let both nodes run it while they are apart: crm resource meta "
+                                + (tops.size() == 1 ? tops.getFirst() : "GROUP")
+                                + " set exclusivity at-least-one"
+                        : "; an address without data needs neither if it has exclusivity=at-least-one");
     }
 
     private void add(NodeName node) {

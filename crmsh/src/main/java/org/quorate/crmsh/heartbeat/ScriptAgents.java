@@ -3,8 +3,8 @@ package org.quorate.crmsh.heartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.quorate.model.AgentName;
 
 /** Maps Heartbeat's bundled scripts to agents, and their arguments to parameters. */
@@ -22,15 +22,18 @@ final class ScriptAgents {
             "the connections of an LVS director are not synchronized; clients reconnect after a failover",
             "hto-mapfuncs", "it is a helper of other scripts, not a resource");
 
-    /** The names of scripts that seem to keep data. A wrong match only costs the need for fencing. */
-    private static final Pattern DATA = Pattern
-            .compile("(?i)drbd|disk|filesystem|mount|lvm|raid|scsi|evms|multipath"
-                    + "|[nz]fs|sql|maria|postgres|mongo|redis|oracle|db2|^icp$");
+    /**
+     * The scripts that keep no data, by their whole names. A name proves nothing the other way round: slapd
+     * and dovecot keep data, and a site's own script can do anything.
+     */
+    private static final Set<String> WITHOUT_DATA = Set.of("IPsrcaddr", "portblock", "Delay", "MailTo",
+            "AudibleAlarm", "WinPopup", "ldirectord", "haproxy", "pound", "stunnel", "stunnel4", "nginx",
+            "apache", "apache2", "httpd", "lighttpd");
 
     private ScriptAgents() {}
 
-    static boolean seemsToKeepData(ResourceItem item) {
-        return DATA.matcher(item.script()).find();
+    static boolean mayKeepData(ResourceItem item) {
+        return !item.isAddress() && needless(item).isEmpty() && !WITHOUT_DATA.contains(item.script());
     }
 
     private static Map<String, Known> known() {

@@ -83,6 +83,10 @@ record NotifyScripts(NodeConfs confs, TrackingChecks checks, ImportedObjects dra
     private void describe(Statement block, Contender contender, Map<String, String> parameters) {
         boolean isGroup = block.is("vrrp_sync_group");
         parameters.putAll(calls(contender.node(), block));
+        if (parameters.containsKey("notify_master") || parameters.containsKey("notify")) {
+            findings.note("as under VRRP, nodes that cannot reach each other are all told MASTER; if a "
+                    + "notify script mounts, starts or promotes data, make that data a resource of its own");
+        }
         parameters.put("faults", attributes(contender, one -> one.weight() == 0, _ -> ""));
         if (parameters.containsKey("notify") || parameters.containsKey("fifo")) {
             parameters.put("kind", isGroup ? "GROUP" : "INSTANCE");

@@ -64,8 +64,10 @@ class HaresourcesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a AzureEndpoint, node a b, true", "a 10.0.0.9 httpd MailTo::root, node a b, true",
-            "a AzureEndpoint, node a b c, false", "a AzureEndpoint, node a b;stonith_host * ssh, false",
+    @CsvSource({"a 10.0.0.9 haproxy SendArp, node a b, true", "a 10.0.0.9 httpd MailTo::root, node a b, true",
+            "a httpd, node a b c, false", "a httpd, node a b;stonith_host * ssh, false",
+            "a 10.0.0.9 slapd, node a b, false", "a AzureEndpoint, node a b, false",
+            "a nginx-spool, node a b, false", "a 10.0.0.9;b dovecot, node a b, false",
             "a 10.0.0.9 mysqld, node a b, false", "a LVM::vg0 httpd, node a b, false",
             "a httpd;b Filesystem::/dev/sdb::/srv::ext4, node a b, false",
             "a drbdupper::r0, node a b, false"})
@@ -75,6 +77,15 @@ class HaresourcesTest {
         assertThat(Validation.problems(imported.configuration())).isEmpty();
         assertThat(text(imported).contains("exclusivity=at-least-one")).isEqualTo(isShared);
         assertThat(said(imported.leftOut()).toString().contains("both nodes run")).isEqualTo(isShared);
+    }
+
+    @Test
+    void namesTheUnknownScriptsAndTheCommandThatLetsThemRunTwice() {
+        var imported = read("a 10.0.0.9 nginx slapd site", "node a b", AgentKnowledge.NONE);
+
+        assertThat(said(imported.notes())).singleElement().asString().contains(
+                "because slapd, site may keep data",
+                "crm resource meta g_ip-10.0.0.9 set exclusivity at-least-one");
     }
 
     @Test
