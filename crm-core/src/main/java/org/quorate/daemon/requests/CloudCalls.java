@@ -27,11 +27,12 @@ import javax.net.ssl.TrustManagerFactory;
 public final class CloudCalls {
 
     /**
-     * Where Debian, Red Hat and SUSE keep the trusted certificates. The daemon's runtime loads none by
-     * itself.
+     * Where Debian, Red Hat since and before version 10, and SUSE keep the trusted certificates. The daemon's
+     * runtime loads none by itself.
      */
-    private static final List<String> BUNDLES = List.of("/etc/ssl/certs/ca-certificates.crt",
-            "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem");
+    private static final List<String> BUNDLES = List.of("ssl/certs/ca-certificates.crt",
+            "pki/ca-trust/extracted/pem/tls-ca-bundle.pem", "pki/tls/certs/ca-bundle.crt",
+            "ssl/ca-bundle.pem");
     private static final Set<Integer> PASSING = Set.of(408, 429, 500, 502, 503, 504);
     private static final int ATTEMPTS = 3;
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -102,11 +103,15 @@ public final class CloudCalls {
         return (uri.getScheme().equals("https") ? builder.sslContext(trust()) : builder).build();
     }
 
+    static Optional<Path> systemBundle(Path etc) {
+        return BUNDLES.stream().map(etc::resolve).filter(Files::exists).findFirst();
+    }
+
     private SSLContext trust() throws IOException {
-        var file = trusted.or(() -> BUNDLES.stream().filter(name -> Files.exists(Path.of(name))).findFirst())
+        var file = trusted.map(Path::of).or(() -> systemBundle(Path.of("/etc")))
                 .orElseThrow(() -> new IOException(
                         "this machine trusts no certificate; install the package ca-certificates"));
-        try (var in = new BufferedInputStream(Files.newInputStream(Path.of(file)))) {
+        try (var in = new BufferedInputStream(Files.newInputStream(file))) {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {

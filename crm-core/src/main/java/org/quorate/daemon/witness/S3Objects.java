@@ -30,7 +30,9 @@ record S3Objects(FenceDevice device, Optional<CloudIdentity> identity) implement
     /** A default port is left out, because the client leaves it out of the header that is signed. */
     @Override
     public URI object() {
-        var server = device.parameter("endpoint").orElse("https://s3." + region() + ".amazonaws.com")
+        var server = device.parameter("endpoint")
+                .orElse("https://s3." + region() + ".amazonaws.com"
+                        + (region().startsWith("cn-") ? ".cn" : ""))
                 .replaceFirst("^(http:.*):80/?$|^(https:.*):443/?$", "$1$2");
         return URI.create(ObjectService.joined(ObjectService.joined(server,
                 device.parameter("url").orElseThrow().substring("s3://".length())), OBJECT));

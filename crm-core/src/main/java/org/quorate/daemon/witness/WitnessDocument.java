@@ -19,8 +19,9 @@ import org.quorate.witness.WitnessReading;
  * duel.
  *
  * @param id is new each time that the object is created
+ * @param form is the one in which {@code witness add} has seen the store refuse a stale condition
  */
-record WitnessDocument(String cluster, String id, List<WitnessReading.Mailbox> mailboxes) {
+record WitnessDocument(String cluster, String id, EtagForm form, List<WitnessReading.Mailbox> mailboxes) {
 
     private static final int FORMAT = 1;
 
@@ -31,6 +32,7 @@ record WitnessDocument(String cluster, String id, List<WitnessReading.Mailbox> m
             var id = in.text("id");
             return Optional
                     .of(new WitnessDocument(in.text("cluster"), id,
+                            in.flag("bare-etag", false) ? EtagForm.BARE : EtagForm.AS_SENT,
                             in.list("nodes",
                                     node -> new WitnessReading.Mailbox(node.field("node").as(NodeName::new),
                                             node.text("boot"), id,
@@ -45,7 +47,8 @@ record WitnessDocument(String cluster, String id, List<WitnessReading.Mailbox> m
     /** @param revision differs for each write, because S3 makes an object's version from its content */
     String text(UUID revision) {
         return Json.object().put("format", FORMAT).put("cluster", cluster).put("id", id)
-                .put("revision", revision.toString()).put("nodes", Json.list(mailboxes, box -> {
+                .put("bare-etag", form == EtagForm.BARE).put("revision", revision.toString())
+                .put("nodes", Json.list(mailboxes, box -> {
                     var fields = Json.object().put("node", box.node().value()).put("boot", box.boot());
                     return (box.mail() instanceof Mail.Verdict verdict
                             ? fields.put("verdict", WitnessJson.json(verdict))
@@ -61,8 +64,12 @@ record WitnessDocument(String cluster, String id, List<WitnessReading.Mailbox> m
     }
 
     WitnessDocument with(NodeName node, String boot, Mail mail) {
-        return new WitnessDocument(cluster, id,
+        return new WitnessDocument(cluster, id, form,
                 Stream.concat(mailboxes.stream().filter(box -> !box.node().equals(node)),
                         Stream.of(new WitnessReading.Mailbox(node, boot, id, mail))).toList());
+    }
+
+    WitnessDocument with(EtagForm proved) {
+        return new WitnessDocument(cluster, id, proved, mailboxes);
     }
 }
