@@ -25,7 +25,9 @@ public final class NoticeNotes {
         members(state).forEach((node, status) -> {
             var grace = Freezes.grace(state, node);
             if (grace.isPositive()) {
-                notes.add("the cloud has announced a freeze of " + node + ", which has a grace of "
+                notes.add((Drain.of(status) == Drain.NONE
+                        ? "the cloud has announced a freeze of "
+                        : "the cloud may freeze ") + node + ", which has a grace of "
                         + Durations.text(grace) + " until that is over");
             }
             words(Drain.of(status))

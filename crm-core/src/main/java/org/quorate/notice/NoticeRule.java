@@ -36,6 +36,8 @@ public record NoticeRule(ClusterState state, NodeName self, List<Notice> notices
     private static final Duration USUAL_FREEZE = Duration.ofSeconds(30);
     /** The time that a node gets to rejoin after a freeze. */
     private static final Duration REJOINING = Duration.ofSeconds(10);
+    /** Azure's usual warning. A failing host can be announced seven days ahead. */
+    private static final Duration NEAR = Duration.ofMinutes(15);
     private static final String STANDBY = "standby";
 
     /** The command that lengthens or shortens the graces; empty if they are right. */
@@ -46,9 +48,22 @@ public record NoticeRule(ClusterState state, NodeName self, List<Notice> notices
     }
 
     private Duration wantedGrace() {
-        return those(Notice.Kind.FREEZE)
+        return notices.stream().filter(this::mayFreeze)
                 .map(notice -> Durations.longer(notice.length(), USUAL_FREEZE).plus(REJOINING))
                 .map(Graces::withinLimits).reduce(Duration.ZERO, Durations::longer);
+    }
+
+    /** A drained node has nothing that the grace could save. */
+    private boolean mayFreeze(Notice notice) {
+        return switch (notice.kind()) {
+            case FREEZE -> true;
+            case REBOOT -> isNear(notice) && !isDrained();
+            case REMOVAL -> false;
+        };
+    }
+
+    private boolean isNear(Notice notice) {
+        return notice.hasBegun() || !now.plus(NEAR).isBefore(notice.notBefore());
     }
 
     /** The transient attributes to set for the next stage of a drain. An empty value removes one. */
@@ -66,7 +81,7 @@ public record NoticeRule(ClusterState state, NodeName self, List<Notice> notices
     }
 
     private Drain nextStage(Drain present) {
-        if (those(Notice.Kind.REBOOT).findAny().isEmpty()) {
+        if (endings().findAny().isEmpty()) {
             return Drain.NONE;
         }
         return switch (present) {
@@ -81,7 +96,7 @@ public record NoticeRule(ClusterState state, NodeName self, List<Notice> notices
 
     /** What may run only here ends with the reboot anyway. It is not stopped long before that, though. */
     private boolean costsAService() {
-        boolean isImminent = those(Notice.Kind.REBOOT)
+        boolean isImminent = endings()
                 .anyMatch(notice -> notice.mayBeApproved() || notice.hasBegun());
         var places = new Inquiries(state, state.configuration(), now);
         return StandbyCost.of(state, self, now).stream()
@@ -126,8 +141,10 @@ public record NoticeRule(ClusterState state, NodeName self, List<Notice> notices
         return FenceOrders.facts(state, self).isOn(STANDBY);
     }
 
-    private Stream<Notice> those(Notice.Kind kind) {
-        return notices.stream().filter(notice -> notice.kind() == kind);
+    /** The events to drain for. One that the node cannot hurry would keep it in standby until its time. */
+    private Stream<Notice> endings() {
+        return notices.stream().filter(
+                notice -> notice.kind() != Notice.Kind.FREEZE && (notice.mayBeApproved() || isNear(notice)));
     }
 
     private NodeStatus own() {

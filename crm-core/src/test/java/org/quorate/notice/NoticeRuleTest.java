@@ -3,11 +3,13 @@ package org.quorate.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.decision.rehearsal.Rehearsal;
@@ -15,6 +17,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Serving;
 
@@ -23,9 +26,12 @@ class NoticeRuleTest {
     private static final NodeName N1 = Story.n("n1");
     private static final NodeName N2 = Story.n("n2");
     private static final ResourceId DB = Story.r("db");
-    private static final Notice FREEZE = new Notice("f", Notice.Kind.FREEZE, Duration.ofSeconds(9), false,
+    private static final Instant LATER = Story.NOON.plus(Duration.ofDays(7));
+    private static final Notice FREEZE = new Notice("f", Notice.Kind.FREEZE, Duration.ofSeconds(9), LATER,
+            false,
             true);
-    private static final Notice REBOOT = new Notice("r", Notice.Kind.REBOOT, Duration.ZERO, false, true);
+    private static final Notice REBOOT = new Notice("r", Notice.Kind.REBOOT, Duration.ZERO, LATER, false,
+            true);
 
     private Rehearsal cluster = settled(Story.withGraces(3));
 
@@ -89,7 +95,7 @@ class NoticeRuleTest {
     void theIdleNodeOfAPairIsNotShotDuringItsFreeze() {
         cluster = settled(Story.ofPair());
 
-        follow(N2, new Notice("f", Notice.Kind.FREEZE, Duration.ofSeconds(50), false, true));
+        follow(N2, new Notice("f", Notice.Kind.FREEZE, Duration.ofSeconds(50), LATER, false, true));
 
         assertThat(Shots.silenceNeeded(cluster.state(), N1, N2, Story.NOON))
                 .isEqualTo(Duration.ofMillis(60_500));
@@ -164,5 +170,30 @@ class NoticeRuleTest {
         assertThat(follow(N1, REBOOT)).isEmpty();
         assertThat(NoticeNotes.of(cluster.state())).singleElement().asString()
                 .contains("its standby was ended");
+    }
+
+    private static Notice ofTwoMachines(Notice.Kind kind, Duration ahead) {
+        return new Notice("r", kind, Duration.ZERO, Story.NOON.plus(ahead), false, false);
+    }
+
+    @Test
+    void anEventThatCannotBeHurriedDrainsOnlyWhenItIsNear() {
+        follow(N1, ofTwoMachines(Notice.Kind.REBOOT, Duration.ofMinutes(16)));
+        assertThat(serves(N1)).isTrue();
+        assertThat(NoticeNotes.of(cluster.state())).isEmpty();
+
+        follow(N1, ofTwoMachines(Notice.Kind.REBOOT, Duration.ofMinutes(15)));
+        assertThat(serves(N2)).isTrue();
+        assertThat(Freezes.grace(cluster.state(), N1)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REBOOT, 40", "REMOVAL, 0"})
+    void aNodeThatCannotDrainIsReadyForARebootToBeAFreeze(Notice.Kind kind, int graceSeconds) {
+        cluster.apply(Story.lost("n3", 1));
+
+        follow(N1, ofTwoMachines(kind, Duration.ofMinutes(10)));
+
+        assertThat(Freezes.grace(cluster.state(), N1)).hasSeconds(graceSeconds);
     }
 }

@@ -6,6 +6,9 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +61,31 @@ final class AzureNotices implements AutoCloseable {
                     && (PASSING.contains(type) || FINAL.contains(type))) {
                 boolean hasBegun = !event.text("EventStatus").equals("Scheduled");
                 notices.add(new Notice(event.text("EventId"),
-                        type.equals("Freeze") ? Notice.Kind.FREEZE : Notice.Kind.REBOOT,
+                        kind(type),
                         Duration.ofSeconds(
                                 Math.clamp(event.whole("DurationInSeconds", 0), 0, Integer.MAX_VALUE)),
-                        hasBegun,
+                        notBefore(event), hasBegun,
                         !hasBegun && machines.size() == 1 && PASSING.contains(type)));
             }
         }
         return notices;
+    }
+
+    private static Notice.Kind kind(String type) {
+        return switch (type) {
+            case "Freeze" -> Notice.Kind.FREEZE;
+            case "Reboot" -> Notice.Kind.REBOOT;
+            default -> Notice.Kind.REMOVAL;
+        };
+    }
+
+    /** It is empty once the event has begun. An event without a readable time may begin at any moment. */
+    private static Instant notBefore(JsonAt event) {
+        try {
+            return DateTimeFormatter.RFC_1123_DATE_TIME.parse(event.text("NotBefore", ""), Instant::from);
+        } catch (DateTimeParseException _) {
+            return Instant.EPOCH;
+        }
     }
 
     void approve(Notice notice) throws IOException {
