@@ -92,6 +92,20 @@ class AzureEndpointTest {
         assertThat(agent("n1", "monitor", rule).status()).isEqualTo(7);
     }
 
+    @ParameterizedTest
+    @CsvSource({"pool, name=MySQL, g", "nat-rule, load_balancer=LB, g", "pool, load_balancer=net/lb, net",
+            "nat-rule, load_balancer=net/LB, net"})
+    void aBalancerMayBeTypedInAnyCaseAndBeInAnotherGroup(String kind, String typed, String group)
+            throws IOException {
+        azure.set("balancer-group", group);
+        var parameters = with(kind(kind), typed);
+        agent("n1", "start", parameters);
+
+        assertThat(agent("n2", "start", parameters)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(agent("n2", "stop", parameters)).isEqualTo(new Namespace.Ended(0, ""));
+        assertThat(agent("n1", "monitor", parameters).status()).isEqualTo(7);
+    }
+
     @Test
     void anAddressWithACapitalInItsNameMoves() {
         var address = with(kind("address"), "name=VIP");
@@ -116,7 +130,7 @@ class AzureEndpointTest {
 
         assertThat(agent("n1", "start", kind("pool")).status()).isZero();
 
-        assertThat(azure.calls()).hasSize(6);
+        assertThat(azure.calls()).hasSize(7);
     }
 
     @Test
@@ -243,7 +257,7 @@ class AzureEndpointTest {
             "machines=n2:nic2,machines has no entry for node n1",
             "machines=nic1,'machines: ''nic1'' is not NODE:MACHINE'", "name=,parameter name is not set",
             "load_balancer=,parameter load_balancer is not set", "patience=0,patience '0' is not",
-            "command=,parameter command is not set"})
+            "load_balancer=a/b/c,is not NAME or GROUP/NAME", "command=,parameter command is not set"})
     void refusesInvalidParameters(String parameter, String why) {
         var ended = agent("n1", "validate-all", with(kind("pool"), parameter));
 
