@@ -13,6 +13,7 @@ import org.quorate.model.NvSet;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
 import org.quorate.model.edit.Difference;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.pacemaker.ToolOptions.Value;
 
@@ -32,6 +33,7 @@ final class CrmAttribute {
             .value("update", "-v", "--attr-value").value("default", "-d")
             .flag("query", "-G", "--get-value").flag("delete", "-D", "--delete-attr")
             .flag("quiet", "-q", "-Q").flag("utilization", "-z")
+            .value(OptionLists.OPTION).value("output-as").flag("all")
             .with(Value.PERHAPS, "promotion", "-p");
 
     static final ToolOptions MASTER_OPTIONS = ToolOptions.common().value("node", "-N", "--uname", "-U")
@@ -77,6 +79,10 @@ final class CrmAttribute {
     }
 
     static ToolStep attribute(Given given, Files files) {
+        if (given.has(OptionLists.OPTION)) {
+            return OptionLists.of("cluster", OptionCatalog.PROPERTIES, given, files.call());
+        }
+        OptionLists.refuseOtherXml(given);
         var name = given.has("promotion")
                 ? PROMOTION + resource(given.text("promotion"), files.call())
                 : given.needed("name");

@@ -24,8 +24,6 @@ final class CrmMon {
             .value("node")
             .value("resource");
 
-    private static final String API_VERSION = "2.25";
-
     private CrmMon() {}
 
     /** Produces one report. With {@code -d}, the client command calls this repeatedly. */
@@ -63,11 +61,9 @@ final class CrmMon {
 
     /** Only the older option {@code --as-xml} has the root {@code crm_mon}. */
     private static String xml(Given given, Invocation call, List<Element> sections) {
-        return ElementText.indented(given.has("as-xml")
-                ? Element.of("crm_mon", "version", Tools.VERSION).withChildren(sections)
-                : Element.of("pacemaker-result", "api-version", API_VERSION, "request",
-                        call.command() + " " + String.join(" ", call.arguments())).withChildren(sections)
-                        .withChild(Element.of("status", "code", "0", "message", "OK")));
+        return given.has("as-xml")
+                ? ElementText.indented(Element.of("crm_mon", "version", Tools.VERSION).withChildren(sections))
+                : ApiResult.text(call, sections);
     }
 
     /** Renders an HTML page. Its refresh interval matches the interval at which it is rewritten. */

@@ -34,7 +34,8 @@ final class CrmResource {
             .flag("list-ocf-providers").value("list-agents").value("list-ocf-alternatives")
             .value("show-metadata").flag("why", "-Y").flag("constraints", "-a", "--stack", "-A")
             .value("resource-type", "-t").value("set-name", "-s").value("nvpair", "-i").flag("force-check")
-            .flag("force-start").flag("force-stop").flag("force-promote").flag("force-demote");
+            .flag("force-start").flag("force-stop").flag("force-promote").flag("force-demote")
+            .value(OptionLists.OPTION).value("output-as").flag("all");
 
     /** Pacemaker's default for {@code --wait}. */
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
@@ -54,6 +55,10 @@ final class CrmResource {
     }
 
     static ToolStep run(Given given, Files files) {
+        if (given.has(OptionLists.OPTION)) {
+            return OptionLists.of("primitive", OptionCatalog.META, given, files.call());
+        }
+        OptionLists.refuseOtherXml(given);
         return new CrmResource(given, files).step();
     }
 

@@ -69,7 +69,7 @@ final class MetadataXml {
     }
 
     /** The commit checks the values, so most kinds are text here. */
-    private static String type(OptionKind kind) {
+    static String type(OptionKind kind) {
         return kind instanceof OptionKind.Truth ? "boolean" : "string";
     }
 
@@ -87,7 +87,7 @@ final class MetadataXml {
         return new ToolStep.Says(CrmExit.OK, ElementText.indented(root), "");
     }
 
-    private static Element text(String name, String text) {
+    static Element text(String name, String text) {
         return Element.of(name, "lang", "en").withText(text);
     }
 
