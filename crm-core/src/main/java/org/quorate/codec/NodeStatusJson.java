@@ -4,6 +4,7 @@ import static org.quorate.codec.Json.object;
 import static org.quorate.codec.Json.texts;
 
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Boot;
 import org.quorate.state.NodeStatus;
@@ -12,6 +13,7 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.WatchdogKind;
 import org.quorate.state.WitnessStanding;
 
 /** Encodes the status of a node. */
@@ -33,7 +35,8 @@ final class NodeStatusJson {
                 .put("isolation", EnumWords.word(traits.isolation()))
                 .put("featureLevel", traits.featureLevel())
                 .putUnlessEmpty("machine", traits.boot().machine())
-                .putUnlessEmpty("boot", traits.boot().id()).putUnlessEmpty("version", traits.version());
+                .putUnlessEmpty("boot", traits.boot().id())
+                .putUnlessEmpty("version", traits.version() + suffix(traits.watchdog()));
         if (!traits.witness().equals(WitnessStanding.NONE)) {
             fields.put("witness", WitnessJson.json(traits.witness()));
         }
@@ -49,11 +52,23 @@ final class NodeStatusJson {
                 in.has("longestHold") ? Values.nanos(in, "longestHold") : PossibleOwner.FOR_EVER);
     }
 
+    /**
+     * The kind of watchdog is stored as build metadata of the version, such as {@code +virtual}. During an
+     * upgrade, 0.3.0 would drop a field of its own from its snapshots, and the nodes would differ from then
+     * on.
+     */
+    private static String suffix(WatchdogKind kind) {
+        return kind == WatchdogKind.PLAIN ? "" : "+" + EnumWords.word(kind);
+    }
+
     static Traits traits(JsonAt in) {
+        var version = in.text("version", "");
+        var watchdog = Stream.of(WatchdogKind.VIRTUAL, WatchdogKind.SPARE)
+                .filter(kind -> version.endsWith(suffix(kind))).findFirst().orElse(WatchdogKind.PLAIN);
         return new Traits(in.field("kind").word(Kind.class), in.field("isolation").word(Isolation.class),
                 in.count("featureLevel"), new Boot(in.text("machine", ""), in.text("boot", "")),
                 in.has("resetTakes") ? Values.nanos(in, "resetTakes") : Duration.ZERO,
-                in.text("version", ""),
-                in.maybe("witness").map(WitnessJson::standing).orElse(WitnessStanding.NONE));
+                version.substring(0, version.length() - suffix(watchdog).length()),
+                in.maybe("witness").map(WitnessJson::standing).orElse(WitnessStanding.NONE), watchdog);
     }
 }

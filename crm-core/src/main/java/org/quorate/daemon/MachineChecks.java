@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.quorate.daemon.enrolment.PortProbe;
 import org.quorate.daemon.settings.DaemonSettings;
+import org.quorate.executor.isolation.WatchdogDrivers;
 import org.quorate.membership.HostPort;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Voter;
@@ -53,6 +54,7 @@ final class MachineChecks {
                 .forEach(notice -> found.add(notice.getValue()));
 
         disk().ifPresent(found::add);
+        WatchdogDrivers.OF_THIS_MACHINE.finding(settings.folders().run()).ifPresent(found::add);
         MemoryCheck.finding(Path.of("/proc")).ifPresent(found::add);
         for (var voter : voters) {
             var status = state.nodes().get(voter.name());

@@ -9,6 +9,7 @@ import org.quorate.executor.isolation.Guardian;
 import org.quorate.membership.Timings;
 import org.quorate.model.Release;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.WatchdogKind;
 import org.quorate.state.ownership.FeatureLevel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,8 @@ final class OwnTraits {
         var own = settings.peers().get(settings.node());
         return new NodeStatus.Traits(own == null ? NodeStatus.Kind.NODE : VoterAddresses.kind(own.role()),
                 isolation(watchdog.notice(), guardian, atStart), FeatureLevel.NEWEST, BootNames.read(),
-                watchdog.notice().orElse(Duration.ZERO), Release.VERSION);
+                watchdog.notice().orElse(Duration.ZERO), Release.VERSION)
+                .with(watchdog.notice().isPresent() ? settings.machine().watchdogKind() : WatchdogKind.PLAIN);
     }
 
     /** Without graces a watchdog counts only if it resets the machine within the isolation budget. */

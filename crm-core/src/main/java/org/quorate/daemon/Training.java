@@ -31,6 +31,7 @@ import org.quorate.codec.JsonAt;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.daemon.process.Program;
 import org.quorate.daemon.settings.DaemonSettings;
+import org.quorate.daemon.settings.WatchdogSetting;
 import org.quorate.executor.folders.ExecutorSettings.Tracking;
 import org.quorate.executor.isolation.Guardian;
 import org.quorate.membership.HostPort;
@@ -184,7 +185,7 @@ final class Training {
                             folder.resolve(node + "-run"), folder.resolve(node + "-log"), Program.folder(),
                             Path.of("")),
                     setup.security(node), Tracking.MARKS, new DaemonSettings.Access("", Ports.Wanted.NONE),
-                    new DaemonSettings.Machine(Optional.empty(), Optional.empty())));
+                    new DaemonSettings.Machine(WatchdogSetting.NONE, Optional.empty())));
         }
         return all;
     }

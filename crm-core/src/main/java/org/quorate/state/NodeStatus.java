@@ -78,13 +78,15 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
      *     watchdog
      * @param version of its daemon, for display; empty for 0.1.0, which reported none
      * @param witness unlike the rest it is reported after the join, and lasts as long as the boot
+     * @param watchdog how far its watchdog is relied on
      */
     public record Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes,
-            String version, WitnessStanding witness) {
+            String version, WitnessStanding witness, WatchdogKind watchdog) {
 
         public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes,
                 String version) {
-            this(kind, isolation, featureLevel, boot, resetTakes, version, WitnessStanding.NONE);
+            this(kind, isolation, featureLevel, boot, resetTakes, version, WitnessStanding.NONE,
+                    WatchdogKind.PLAIN);
         }
 
         public Traits(Kind kind, Isolation isolation, int featureLevel, Boot boot, Duration resetTakes) {
@@ -101,7 +103,11 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
         }
 
         public Traits with(WitnessStanding changed) {
-            return new Traits(kind, isolation, featureLevel, boot, resetTakes, version, changed);
+            return new Traits(kind, isolation, featureLevel, boot, resetTakes, version, changed, watchdog);
+        }
+
+        public Traits with(WatchdogKind changed) {
+            return new Traits(kind, isolation, featureLevel, boot, resetTakes, version, witness, changed);
         }
     }
 

@@ -47,6 +47,7 @@ import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 import org.quorate.state.Warrant;
+import org.quorate.state.WatchdogKind;
 import org.quorate.state.WitnessStanding;
 import org.quorate.state.WitnessTerms;
 import org.quorate.state.work.Action;
@@ -201,7 +202,7 @@ final class RandomValues {
 
     private NodeStatus.Traits traits() {
         return new NodeStatus.Traits(one(NodeStatus.Kind.values()), one(NodeStatus.Isolation.values()),
-                random.nextInt(5), new Boot(text(), text()), duration());
+                random.nextInt(5), new Boot(text(), text()), duration()).with(one(WatchdogKind.values()));
     }
 
     private ResourceStatus resourceStatus() {

@@ -17,6 +17,7 @@ import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ownership.Families;
 import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.SpareWatchdogs;
 
 /**
  * Checks graces against watchdogs. The guardian feeds a watchdog through any grace. But nobody feeds it while
@@ -31,7 +32,9 @@ public final class WatchdogGraces {
 
     /** Names the longest grace above the default, on the member whose watchdog is the hastiest. */
     public static List<Problem> grave(ClusterState state, Configuration configuration) {
-        var hastiest = state.nodes().keySet().stream().filter(node -> timeout(state, node).isPositive())
+        var hastiest = state.nodes().keySet().stream()
+                .filter(node -> timeout(state, node).isPositive()
+                        && !SpareWatchdogs.isSetAside(state, configuration, node))
                 .min(Comparator.comparing(node -> timeout(state, node)));
         if (!state.hasGraces() || hastiest.isEmpty()) {
             return List.of();

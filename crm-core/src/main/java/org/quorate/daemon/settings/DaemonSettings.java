@@ -12,6 +12,7 @@ import org.quorate.executor.isolation.WatchdogDevice;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.PeerSettings;
 import org.quorate.membership.setup.Security;
+import org.quorate.state.WatchdogKind;
 
 /**
  * One daemon's start-up settings. Everything else is in the replicated configuration.
@@ -55,8 +56,17 @@ public record DaemonSettings(String cluster, NodeName node, SortedMap<NodeName, 
     /**
      * What the machine offers.
      *
-     * @param watchdog the watchdog that resets it if its guardian stalls; empty for none
      * @param notices the metadata service that announces its freezes and reboots; empty for none
      */
-    public record Machine(Optional<WatchdogDevice> watchdog, Optional<URI> notices) {}
+    public record Machine(WatchdogSetting setting, Optional<URI> notices) {
+
+        /** The watchdog that resets it if its guardian stalls; empty for none. */
+        public Optional<WatchdogDevice> watchdog() {
+            return setting.device();
+        }
+
+        public WatchdogKind watchdogKind() {
+            return setting.kind();
+        }
+    }
 }

@@ -16,7 +16,6 @@ import org.quorate.codec.SavedFile;
 import org.quorate.codec.SettingValue;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.executor.folders.ExecutorSettings.Tracking;
-import org.quorate.executor.isolation.WatchdogDevice;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.assembly.MemberRole;
@@ -41,14 +40,14 @@ import org.quorate.model.text.Suggestion;
  * security = tls
  * tracking = cgroups
  * callers  = haclient
- * watchdog = none
+ * watchdog = auto
  * roles    = 0.0.0.0:7483
  * peer.n1  = node    10.0.0.1:7480 10.0.0.1:7481
  * peer.arb = arbiter 10.0.0.9:7480 10.0.0.9:7481
  * </pre>
  *
  * <p>The watchdog is {@code none}, a device such as {@code /dev/watchdog1}, or {@code auto}: the first device
- * that nobody uses, else the kernel's softdog. {@code auto 2s} asks its driver for another timeout than 1 s.
+ * that nobody uses, else the kernel's softdog. {@code auto 2s} also sets its timeout.
  *
  * <p>A peer is its role, the address of the log, and one heartbeat address per link.
  */
@@ -176,7 +175,8 @@ public final class SettingsFile {
         }
         var security = security(folder);
         var tracking = tracking();
-        var machine = new DaemonSettings.Machine(watchdog(), notices());
+        var machine = new DaemonSettings.Machine(
+                watchdog(values.getOrDefault(PEER + name, "").startsWith("arbiter")), notices());
         var ports = new Ports.Wanted(address("roles"), address("metrics"), address("api"));
         if (!problems.isEmpty()) {
             return new Result.Wrong(problems);
@@ -210,15 +210,15 @@ public final class SettingsFile {
         };
     }
 
-    private Optional<WatchdogDevice> watchdog() {
-        var text = values.getOrDefault("watchdog", "none");
-        var device = WatchdogDevice.parse(text);
-        if (device.isEmpty() && !text.equals("none")) {
+    private WatchdogSetting watchdog(boolean isArbiter) {
+        var text = values.get("watchdog");
+        var setting = WatchdogSetting.here(Optional.ofNullable(text), !isArbiter && file.equals(DEFAULT));
+        if (setting.isEmpty()) {
             problemAt("watchdog", "'" + text + "' is neither 'none', 'auto' nor a device such as"
                     + " /dev/watchdog1, nor one of the last two with a timeout"
                     + " of whole seconds such as '2s'");
         }
-        return device;
+        return setting.orElse(WatchdogSetting.NONE);
     }
 
     private Optional<URI> notices() {

@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.quorate.agent.Watchdog;
-import org.quorate.executor.folders.GuardianNotes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,11 +25,13 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(2);
     private static final Pattern WORKS = Pattern.compile("(?:ready|armed \\d+) (\\d+)");
+    private static final Pattern TRIED = Pattern.compile("(?:ready|armed|failed) ");
     private static final Pattern ANSWERED = Pattern.compile("^(?:armed|failed) (\\d{1,18}) ");
     /** The deadline value for a disarmed watchdog. */
     private static final long NEVER = 0;
 
     private final Path says;
+    private final WatchdogChoice choice;
     private final TwinRecord record;
     private volatile Optional<Duration> notice = Optional.empty();
     private long resetByMs;
@@ -39,8 +40,9 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
     private long number;
     private boolean isArmed;
 
-    private GuardedWatchdog(Path says, TwinRecord record, List<Long> earlier) {
+    private GuardedWatchdog(Path says, WatchdogChoice choice, TwinRecord record, List<Long> earlier) {
         this.says = says;
+        this.choice = choice;
         this.record = record;
         resetByMs = earlier.isEmpty() ? NEVER : earlier.get(0);
         number = earlier.isEmpty() ? 0 : earlier.get(1);
@@ -54,32 +56,38 @@ public final class GuardedWatchdog implements Watchdog, AutoCloseable {
      * @param wanted empty for none
      */
     public static GuardedWatchdog open(Path run, Optional<WatchdogDevice> wanted) throws IOException {
-        var file = run.resolve("watchdog");
-        var device = wanted.flatMap(WatchdogDevice::found);
-        if (device.isPresent()) {
-            GuardianNotes.write(file, List.of(device.get().seconds() + " " + device.get().path()));
-        } else if (Files.exists(run.resolve("watchdog-on"))) {
-            LOG.warn("an earlier run of this daemon turned the watchdog on; it is fed until it can be "
-                    + "turned off");
-        } else {
-            Files.deleteIfExists(file);
-        }
-        wanted.filter(_ -> device.isEmpty())
-                .ifPresent(missing -> LOG.warn("there is no watchdog device={}", missing.path()));
+        return open(run, wanted, WatchdogDrivers.OF_THIS_MACHINE);
+    }
+
+    static GuardedWatchdog open(Path run, Optional<WatchdogDevice> wanted, WatchdogDrivers drivers)
+            throws IOException {
+        var choice = new WatchdogChoice(run, wanted, drivers);
+        choice.nameNext();
         var says = run.resolve("watchdog-says");
         Files.deleteIfExists(says);
         var earlier = TwinRecord.read(run.resolve("reset"));
-        var watchdog = new GuardedWatchdog(says, TwinRecord.open(run.resolve("reset")), earlier);
+        var watchdog = new GuardedWatchdog(says, choice, TwinRecord.open(run.resolve("reset")), earlier);
         watchdog.write();
         return watchdog;
     }
 
-    /** Waits up to 5 s for the running guardian to report the driver's timeout. */
+    /** Waits for the running guardian to report the driver's timeout: up to 5 s for each device. */
     public void awaitNotice() throws IOException {
-        if (!Files.exists(says.resolveSibling("watchdog"))) {
-            return;
+        var device = choice.named();
+        while (device.isPresent()) {
+            var unfit = "unfit " + device.get() + " ";
+            var said = await(text -> text.startsWith(unfit) || TRIED.matcher(text).lookingAt());
+            if (!said.startsWith(unfit)) {
+                takeNotice(said);
+                return;
+            }
+            choice.reject(device.get(), said.substring(unfit.length()));
+            choice.nameNext();
+            device = choice.named();
         }
-        var said = await(Pattern.compile("(?:ready|armed|failed) .*").asMatchPredicate());
+    }
+
+    private void takeNotice(String said) {
         var works = WORKS.matcher(said);
         notice = works.matches()
                 ? Optional.of(Duration.ofMillis(Long.parseLong(works.group(1))))

@@ -138,7 +138,8 @@ public final class TermsRule {
         if (isWaitedFor && KillableAgents.isKillable(primitive, options)) {
             return mayBePaused(primitive, meta) ? Guard.PAUSE : Guard.STOP;
         }
-        if (isWaitedFor && isolation == Isolation.WATCHDOG) {
+        if (isWaitedFor && isolation == Isolation.WATCHDOG
+                && !SpareWatchdogs.isSetAside(state, state.configuration(), node)) {
             return Guard.WATCHDOG;
         }
         return takeoverNeedsPowerOff ? Guard.FENCING : Guard.STOP;

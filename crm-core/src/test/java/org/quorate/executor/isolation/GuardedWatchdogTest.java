@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -141,6 +142,27 @@ class GuardedWatchdogTest {
         assertThat(eaten().substring(eaten)).doesNotContain("V");
         watchdog.disarm();
         await().until(() -> eaten().endsWith("V"));
+    }
+
+    @Test
+    void theNextDeviceIsTriedIfTheFirstTurnsOutToBeNoWatchdog(@TempDir Path root) throws IOException {
+        for (var name : List.of("watchdog0", "watchdog1")) {
+            Files.createDirectories(root.resolve("sys/class/watchdog").resolve(name));
+        }
+        var devices = Files.createDirectory(root.resolve("dev"));
+        Files.createSymbolicLink(devices.resolve("watchdog0"), Path.of("/dev/null"));
+        Files.createSymbolicLink(devices.resolve("watchdog1"), device);
+        await().until(() -> eaten().equals(".V")
+                && !Files.exists(shop.settings.folders().run().resolve("watchdog-on")));
+        watchdog.close();
+
+        watchdog = GuardedWatchdog.open(shop.settings.folders().run(), WatchdogDevice.parse("auto", 1),
+                new WatchdogDrivers(root, _ -> ""));
+        guardian = Guardian.start(shop.settings, SCRIPT);
+        watchdog.awaitNotice();
+
+        assertThat(watchdog.notice()).contains(NOTICE);
+        assertThat(eaten()).isEqualTo(".V.V");
     }
 
     @Test
