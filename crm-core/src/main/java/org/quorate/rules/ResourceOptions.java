@@ -55,7 +55,7 @@ public record ResourceOptions(Role targetRole, Control control, Score priority, 
                 new Recovery(threshold(meta), failureTimeout(meta), multipleActive), exclusivity,
                 switch (meta.getOrDefault("isolation", "")) {
                     case "kill" -> Isolation.KILL;
-                    case "fence" -> Isolation.FENCE;
+                    case "fence", "watchdog" -> Isolation.FENCE;
                     default -> Isolation.BY_AGENT;
                 },
                 word(meta, "critical").map(BooleanWords::isTrue).orElse(true));

@@ -64,6 +64,9 @@ class UnfencedPairIT {
         var node = test.node("n1");
         var file = Path.of("/run/unfenced.crm");
         Files.writeString(node.seenFromHere(file), CONFIGURATION);
+        assertThat(test.cluster().crm(node, "configure", "load", "update", file.toString()).text())
+                .contains("may keep data", "unfenced-pair=true");
+        test.crm(node, "configure", "property", "unfenced-pair=true");
         assertThat(test.crm(node, "-w", "configure", "load", "update", file.toString()).text())
                 .contains("a cut link makes two owners").doesNotContain("will not fail over");
         test.await("the data runs", RECOVERY, () -> test.view().places().containsKey("data"));

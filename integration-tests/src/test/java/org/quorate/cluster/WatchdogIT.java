@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.crmsh.lab.LabNode;
+import org.quorate.executor.linux.HostMachine;
 
 /**
  * Three nodes without fence devices. Their watchdogs are files that grow by a byte when fed. Killing does not
@@ -37,7 +38,7 @@ class WatchdogIT {
         test.crm(first, "configure", "property",
                 "failure-detection=" + ClusterUnderTest.DETECTION.toSeconds() + "s");
         test.crm(first, "configure", "primitive", "link", "ocf:heartbeat:symlink", "params",
-                "link=/run/the-link", "target=/");
+                "link=/run/the-link", "target=/", "meta", "isolation=watchdog");
         test.awaitSettled();
     }
 
@@ -77,6 +78,21 @@ class WatchdogIT {
         assertThat(Duration.ofMillis(started - lastFed(hangs))).isGreaterThan(Duration.ofMillis(2500));
         assertThat(eaten(hangs)).doesNotEndWith("V");
         hangs.kill9();
+    }
+
+    @Test
+    void onlyOnVirtualMachinesDataNeedsTheStatementThatTheyAreNeverPaused() throws IOException {
+        var node = test.node("n1");
+        boolean isVirtual = HostMachine.THIS.isVirtual();
+        assertThat(test.crm(node, "status").text()).doesNotContain("virtual machine");
+
+        var added = test.cluster().crm(node, "configure", "primitive", "other", "ocf:heartbeat:symlink",
+                "params", "link=/run/other", "target=/");
+        test.crm(node, "resource", "meta", "link", "delete", "isolation");
+
+        assertThat(added.succeeded()).as(added.text()).isEqualTo(!isVirtual);
+        assertThat(test.crm(node, "status").text().contains("UNSAFE: link is guarded only"))
+                .isEqualTo(isVirtual);
     }
 
     @Test

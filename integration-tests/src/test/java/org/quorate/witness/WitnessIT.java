@@ -50,7 +50,7 @@ class WitnessIT {
         test.begin();
         plugDisk();
         test.crm(first, "-w", "configure", "primitive", "data", "ocf:heartbeat:symlink", "params",
-                "link=/run/data", "target=/");
+                "link=/run/data", "target=/", "meta", "isolation=watchdog");
     }
 
     @AfterAll
@@ -108,7 +108,7 @@ class WitnessIT {
         test.mend();
 
         assertThat(test.crm(second, "cluster", "witness", "add", DISK.toString()).text())
-                .contains("n1: has submitted", "n2: has submitted", "survives", "pauses softdog");
+                .contains("n1: has submitted", "n2: has submitted", "survives", "pauses its watchdog");
         awaitSubmitted();
         assertThat(FileWatchdogs.isArmed(first) && FileWatchdogs.isArmed(second)).isTrue();
         assertThat(test.crm(first, "status").text()).contains("Every service would survive one more loss");

@@ -51,8 +51,8 @@ public record PairChecks(ClusterState state, Voters voters) {
     }
 
     /**
-     * Whoever asks this release for an unfenced pair has confirmed it, so the edits get that confirmation. A
-     * file that replaces the configuration does not take it away.
+     * Whoever asks for an unfenced pair gets one for what keeps no data, so the edits get that confirmation.
+     * A file that replaces the configuration takes no confirmation away.
      */
     public List<ConfigurationEdit> confirming(Configuration before, List<ConfigurationEdit> edits) {
         boolean confirms = Pairs.areTwoDataNodes(voters) && mayServeApart()
@@ -61,8 +61,15 @@ public record PairChecks(ClusterState state, Voters voters) {
                 && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
                 && UnfencedPair.isUndecided(after);
         var confirmation = new ConfigurationEdit.SetValues(ConfigurationEdit.Section.PROPERTIES,
-                NvSet.of(Map.of(UnfencedPair.OPTION, "true")));
+                NvSet.of(Map.of(UnfencedPair.OPTION, OptionCatalog.isOn(before, UnfencedPair.OPTION)
+                        ? OptionCatalog.property(before, UnfencedPair.OPTION)
+                        : UnfencedPair.IMPLIED)));
         return confirms ? Stream.concat(edits.stream(), Stream.of(confirmation)).toList() : edits;
+    }
+
+    /** The data that a cut link would run on both nodes, although the operator has not typed the consent. */
+    public List<Problem> unfencedData(Configuration configuration) {
+        return Pairs.areTwoDataNodes(voters) ? UnfencedData.problems(configuration) : List.of();
     }
 
     private static boolean withdraws(ConfigurationEdit edit) {

@@ -22,6 +22,7 @@ import org.quorate.api.hazards.WatchdogGraces;
 import org.quorate.api.hazards.WitnessChecks;
 import org.quorate.api.status.GraceNotes;
 import org.quorate.decision.fencing.UnprovenDevices;
+import org.quorate.decision.fencing.VirtualWatchdogs;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.Resource.Clone;
@@ -101,7 +102,10 @@ final class EditValidation {
         risky.addAll(added(before, after, configuration -> Hazards.grave(state, configuration)));
         risky.addAll(added(before, after, configuration -> WatchdogGraces.grave(state, configuration)));
         warnings.addAll(added(before, after, configuration -> Hazards.others(state, configuration)));
+        problems.addAll(VirtualWatchdogs.problems(state, after, Instant.now()));
+        warnings.addAll(VirtualWatchdogs.warnings(state, after, Instant.now()));
         var pair = PairChecks.of(control);
+        problems.addAll(added(state.configuration(), after, pair::unfencedData));
         problems.addAll(added(before, after, PairChecks::problems));
         problems.addAll(pair.absentees(before, after));
         warnings.addAll(added(before, after, pair::warnings));

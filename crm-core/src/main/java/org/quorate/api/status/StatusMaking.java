@@ -11,6 +11,7 @@ import org.quorate.api.control.NoQuorumView;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.StatusJson;
 import org.quorate.decision.fencing.UnprovenDevices;
+import org.quorate.decision.fencing.VirtualWatchdogs;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -171,6 +172,7 @@ public final class StatusMaking {
             unsafe.add("fencing-enabled=false: no takeover has proof that a silent node has stopped");
         } else {
             unsafe.addAll(UnprovenDevices.unguarded(snapshot.state(), snapshot.at()));
+            unsafe.addAll(VirtualWatchdogs.unsafe(snapshot.state(), snapshot.at()));
         }
         if (Stopgaps.isUnfenced(snapshot.state())) {
             unsafe.add(

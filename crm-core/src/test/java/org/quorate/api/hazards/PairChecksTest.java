@@ -120,6 +120,21 @@ class PairChecksTest {
         assertThat(checks().narrowed(whole, half)).containsExactly(new ResourceId("db"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"primitive x ocf:heartbeat:Filesystem, true", "primitive x systemd:mariadb, true",
+            "'primitive x ocf:quorate:Stateful;clone xs x meta promotable=true', true",
+            "primitive x ocf:heartbeat:IPaddr2, false",
+            "primitive x systemd:haproxy meta exclusivity=at-least-one, false",
+            "primitive x ocf:heartbeat:Filesystem meta exclusivity=at-most-one, false"})
+    void twoPastedOptionsRunNoDataTwiceUntilTheConsentIsTyped(String resource, boolean isRefused) {
+        commit(properties(Map.of("stonith-enabled", "false", "no-quorum-policy", "ignore")));
+
+        var pasted = story.crm(resource.split(";", -1)).state().configuration();
+
+        assertThat(checks().unfencedData(pasted)).hasSize(isRefused ? 1 : 0);
+        assertThat(checks().unfencedData(commit(properties(Map.of(UnfencedPair.OPTION, "true"))))).isEmpty();
+    }
+
     @Test
     void aPairThatHadBothOptionsBeforeWaitsForTheOperator() {
         var file = story.crm("property stonith-enabled=false no-quorum-policy=ignore").state()

@@ -103,6 +103,11 @@ public final class MysqlDrbd implements Service {
             for (var file : FILES) {
                 Files.copy(home.resolve(FOLDER).resolve(file), disk.resolve(file));
             }
+            // These machines are virtual, and the lab never pauses them.
+            var resources = node.seenFromHere(writeTo(node));
+            Files.writeString(resources,
+                    Files.readString(resources).replace("promotable=true",
+                            "promotable=true isolation=watchdog"));
             Files.writeString(disk.resolve("clients.sql"), CLIENTS);
         }
     }

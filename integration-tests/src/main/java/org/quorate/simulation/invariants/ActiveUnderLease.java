@@ -80,7 +80,8 @@ public final class ActiveUnderLease implements Invariant {
         long now = world.agenda().now();
         for (var machine : world.machines()) {
             long leaseEnd = machine.longestLease().until();
-            if (now <= leaseEnd || machine.services().owned().isEmpty()) {
+            // A hypervisor may pause a machine past every deadline. ActiveAtMostOnce still judges it.
+            if (now <= leaseEnd || machine.isVirtual() || machine.services().owned().isEmpty()) {
                 continue;
             }
             machine.services().owned().forEach((resource, truth) -> {

@@ -16,10 +16,12 @@ import org.quorate.model.edit.ConfigurationEdit.Section;
  * What decides the terms in a cluster, besides its {@link FencingSetup}.
  *
  * @param watchdogs the nodes that have a watchdog
+ * @param virtual the nodes whose watchdog stands still while their daemon is stopped, as under a hypervisor
  * @param unpausing the nodes that cannot pause a resource
  * @param options the edits that set {@code grace}, {@code on-lease-loss} and {@code quorum-grace}
  */
-public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<NodeName> unpausing,
+public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<NodeName> virtual,
+        SortedSet<NodeName> unpausing,
         List<ConfigurationEdit> options) {
 
     /** The release that the nodes run at first. */
@@ -37,7 +39,18 @@ public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedS
     public GraceSetup {
         watchdogs = Collections.unmodifiableSortedSet(new TreeSet<>(watchdogs));
         unpausing = Collections.unmodifiableSortedSet(new TreeSet<>(unpausing));
+        virtual = Collections.unmodifiableSortedSet(new TreeSet<>(virtual));
         options = List.copyOf(options);
+    }
+
+    /** For physical machines. */
+    public GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedSet<NodeName> unpausing,
+            List<ConfigurationEdit> options) {
+        this(release, watchdogs, Collections.emptySortedSet(), unpausing, options);
+    }
+
+    public GraceSetup onVirtualMachines() {
+        return new GraceSetup(release, watchdogs, watchdogs, unpausing, options);
     }
 
     public static ConfigurationEdit defaultGrace(long millis) {
@@ -56,7 +69,7 @@ public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedS
     public GraceSetup with(ConfigurationEdit option) {
         var more = new ArrayList<>(options);
         more.add(option);
-        return new GraceSetup(release, watchdogs, unpausing, more);
+        return new GraceSetup(release, watchdogs, virtual, unpausing, more);
     }
 
     public boolean hasWatchdog(NodeName node) {

@@ -16,6 +16,7 @@ import org.quorate.state.Boot;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.WatchdogKind;
 
 /** One simulated machine, with its clock, disk, guardian, services and current daemon. */
 public final class Machine {
@@ -278,7 +279,17 @@ public final class Machine {
         return new NodeStatus.Traits(kind,
                 world.power().isGuarded(name) ? NodeStatus.Isolation.GUARDIAN : NodeStatus.Isolation.NONE,
                 world.plannedWork().featureLevel(), currentBoot(),
-                world.graces().hasWatchdog(name) ? SimulatedWatchdog.RESET_TAKES : Duration.ZERO);
+                world.graces().hasWatchdog(name) ? SimulatedWatchdog.RESET_TAKES : Duration.ZERO)
+                .with(isVirtual() ? WatchdogKind.VIRTUAL : WatchdogKind.PLAIN);
+    }
+
+    public boolean isVirtual() {
+        return world.graces().virtual().contains(name);
+    }
+
+    /** Whether its hypervisor has paused it, and its watchdog too. */
+    boolean isPaused() {
+        return isVirtual() && daemon != null && daemon.life().isStopped();
     }
 
     public Boot currentBoot() {

@@ -12,6 +12,8 @@ public final class SimulatedWatchdog {
     public static final Duration RESET_TAKES = Duration.ofMillis(2500);
     /** How much sooner the reset may come. */
     static final long EARLY = 1_500_000_000L;
+    /** How often a paused machine's watchdog looks whether it runs again. */
+    static final long WHILE_PAUSED = 100_000_000L;
 
     private final Machine machine;
     private GuardOrders orders = GuardOrders.NONE;
@@ -44,6 +46,8 @@ public final class SimulatedWatchdog {
             }
             if (now < reset - early) {
                 next = Math.min(next, reset - early);
+            } else if (machine.isPaused()) {
+                next = Math.min(next, now + WHILE_PAUSED);
             } else if (machine.processes().wouldOutlastKilling(held.getKey())) {
                 machine.world().harms(machine, held.getKey(), Harm.RESET);
                 machine.reset();

@@ -103,6 +103,8 @@ final class SimulatedWitness {
         var watchdog = armed.get(machine);
         if (watchdog != null && world.agenda().now() < watchdog.resetAt()) {
             world.agenda().at(watchdog.resetAt(), () -> look(machine));
+        } else if (watchdog != null && machine.isPaused()) {
+            world.agenda().in(SimulatedWatchdog.WHILE_PAUSED, () -> look(machine));
         } else if (watchdog != null) {
             world.starves(machine, watchdog.duty());
             machine.reset();

@@ -155,8 +155,9 @@ record WitnessCommand(Session session) {
                             + " is reset. If the whole network fails, that happens to every node. Reach "
                             + "the witness by "
                             + "another path, or set a longer grace.",
-                    "Limit: a hypervisor that pauses a machine pauses softdog too, so a pause "
-                            + "that outlasts the takeover can give the data two owners.",
+                    "Limit: a hypervisor that pauses a machine pauses its watchdog too. So on virtual "
+                            + "machines, data needs meta isolation=watchdog, which states that they are "
+                            + "never paused.",
                     "Prove it with: crm drill fence NODE"));
         }
         return List.copyOf(lines);
@@ -170,8 +171,8 @@ record WitnessCommand(Session session) {
                 ? "has submitted; it is taken over " + seconds(node.field("fencedAfter").duration())
                         + " after it falls silent"
                 : "has not submitted to the witness, so the witness cannot fence it. Either the node is "
-                        + "alone, leaving or in maintenance, or the witness is stopped or missing from "
-                        + "its fencing levels");
+                        + "alone, leaving or in maintenance, or it is a virtual machine with a fence device, "
+                        + "or the witness is stopped or missing from its fencing levels");
     }
 
     private static String seconds(Duration time) {
