@@ -66,6 +66,12 @@ public final class CommandCodec {
                 fields("allowance-asked", at).put("node", node.value())
                         .put("incarnation", incarnation.value())
                         .put("length", Values.nanos(length)).done();
+            case Command.StallsReported(var node, var stall, var needs, var at) ->
+                fields("stalls-reported", at).put("node", node.value()).put("stall", Values.nanos(stall))
+                        .put("needs", Values.nanos(needs)).done();
+            case Command.CalmReported(var node, var incarnation, var fits, var at) ->
+                fields("calm-reported", at).put("node", node.value()).put("incarnation", incarnation.value())
+                        .put("fits", Values.nanos(fits)).done();
             case Command.FreezeAnnounced(var node, var incarnation, var grace, var at) ->
                 fields("freeze-announced", at).put("node", node.value())
                         .put("incarnation", incarnation.value()).put("grace", Values.nanos(grace)).done();
@@ -196,6 +202,10 @@ public final class CommandCodec {
                     Values.nanos(in, "silence"), at);
             case "allowance-asked" -> new Command.AllowanceAsked(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "length"), at);
+            case "stalls-reported" -> new Command.StallsReported(Values.node(in, "node"),
+                    Values.nanos(in, "stall"), Values.nanos(in, "needs"), at);
+            case "calm-reported" -> new Command.CalmReported(Values.node(in, "node"),
+                    Values.incarnation(in, "incarnation"), Values.nanos(in, "fits"), at);
             case "freeze-announced" -> new Command.FreezeAnnounced(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "grace"), at);
             case "witness-reported" -> new Command.WitnessReported(Values.node(in, "node"),

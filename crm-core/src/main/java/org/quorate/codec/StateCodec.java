@@ -30,6 +30,7 @@ import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
 import org.quorate.state.ownership.Allowances;
+import org.quorate.state.ownership.FoundDetection;
 import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Witnesses;
 
@@ -49,6 +50,8 @@ public final class StateCodec {
     private static final int FORMAT_OF_ALLOWANCES = 4;
     /** The format of a state in which a node has reported about a witness. */
     private static final int FORMAT_OF_WITNESSES = 5;
+    /** The format of a state that needs {@code FeatureLevel.EVIDENCE}. */
+    private static final int FORMAT_OF_EVIDENCE = 6;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -112,6 +115,9 @@ public final class StateCodec {
     }
 
     private static int format(ClusterState state) {
+        if (FoundDetection.isInUse(state)) {
+            return FORMAT_OF_EVIDENCE;
+        }
         if (Witnesses.areInUse(state)) {
             return FORMAT_OF_WITNESSES;
         }
@@ -125,7 +131,9 @@ public final class StateCodec {
     }
 
     private static Json json(VersionedConfiguration cib) {
-        return object().put("version", cib.version()).put("current", ConfigurationJson.json(cib.current()))
+        var fields = object().put("version", cib.version());
+        cib.current().foundDetection().ifPresent(found -> fields.put("foundDetection", Values.nanos(found)));
+        return fields.put("current", ConfigurationJson.json(cib.current()))
                 .put("history", list(cib.history(), change -> new Json.Later(() -> json(change))))
                 .putUnlessEmpty("removed", list(cib.removed(), ResourceJson::json)).done();
     }
@@ -180,9 +188,9 @@ public final class StateCodec {
     }
 
     private static void checkFormat(JsonAt format) {
-        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_WITNESSES) {
+        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_EVIDENCE) {
             throw format
-                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_WITNESSES + ", not "
+                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_EVIDENCE + ", not "
                             + format.whole());
         }
     }
@@ -202,7 +210,9 @@ public final class StateCodec {
 
     private static VersionedConfiguration cib(JsonAt in, List<ConfigurationChange> history, Access access) {
         return new VersionedConfiguration(in.whole("version"),
-                ConfigurationJson.configuration(in.field("current")), history,
+                ConfigurationJson.configuration(in.field("current")).withFoundDetection(
+                        in.maybe("foundDetection").map(_ -> Values.nanos(in, "foundDetection"))),
+                history,
                 in.list("removed", StateCodec::removed), access);
     }
 

@@ -82,6 +82,7 @@ public final class EntryEvents {
                     ? "can take its resources down within the usual time again"
                     : "needs " + Durations.text(length)
                             + " more to take its resources down, and takeovers wait for that");
+            case Command.StallsReported _,Command.CalmReported _ -> events.add(DetectionMark.of(entry));
             case Command.FreezeAnnounced(var node, _, var grace, _) -> frozen(node, grace);
             case Command.WitnessReported(var node, _, var standing, _) -> witnessed(node, standing);
             case Command.ConfirmDead dead ->

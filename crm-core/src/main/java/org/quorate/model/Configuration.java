@@ -1,10 +1,11 @@
 package org.quorate.model;
 
-import java.util.stream.Stream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Derived;
 
@@ -16,10 +17,12 @@ import org.quorate.model.Resource.Derived;
  * @param fencing the levels of the fencing topology
  * @param extras the configuration's own attributes, and uninterpreted elements. These are whole sections such
  *     as {@code acls}, or the unknown children of a known section, wrapped in an element of its name
+ * @param foundDetection the failure detection that the cluster has found for itself. No text, CIB or backup
+ *     of a configuration has it; only a snapshot of the state does
  */
 public record Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
         List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults, List<FencingLevel> fencing,
-        Extras extras) {
+        Extras extras, Optional<Duration> foundDetection) {
 
     public static final Configuration EMPTY = new Configuration(List.of(), List.of(), List.of(), List.of(),
             List.of(), List.of());
@@ -37,6 +40,13 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     public Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
             List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults) {
         this(nodes, resources, constraints, properties, rscDefaults, opDefaults, List.of(), Extras.NONE);
+    }
+
+    public Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
+            List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults,
+            List<FencingLevel> fencing, Extras extras) {
+        this(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing, extras,
+                Optional.empty());
     }
 
     private ResourceIndex index() {
@@ -154,41 +164,46 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
 
     public Configuration withNodes(List<NodeEntry> changed) {
         return new Configuration(changed, resources, constraints, properties, rscDefaults, opDefaults,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withResources(List<Resource> changed) {
         return new Configuration(nodes, changed, constraints, properties, rscDefaults, opDefaults,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withConstraints(List<Constraint> changed) {
         return new Configuration(nodes, resources, changed, properties, rscDefaults, opDefaults,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withProperties(List<NvSet> changed) {
         return new Configuration(nodes, resources, constraints, changed, rscDefaults, opDefaults,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withRscDefaults(List<NvSet> changed) {
         return new Configuration(nodes, resources, constraints, properties, changed, opDefaults,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withOpDefaults(List<NvSet> changed) {
         return new Configuration(nodes, resources, constraints, properties, rscDefaults, changed,
-                fencing, extras);
+                fencing, extras, foundDetection);
     }
 
     public Configuration withFencing(List<FencingLevel> changed) {
         return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, changed,
-                extras);
+                extras, foundDetection);
     }
 
     public Configuration withExtras(Extras changed) {
         return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing,
-                changed);
+                changed, foundDetection);
+    }
+
+    public Configuration withFoundDetection(Optional<Duration> changed) {
+        return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing,
+                extras, changed);
     }
 }

@@ -131,6 +131,20 @@ public sealed interface Command {
     record AllowanceAsked(NodeName node, Incarnation incarnation, Duration length,
             Instant at) implements Command {}
 
+    /**
+     * Stalls of a node's daemon have ended its lease twice. It needs {@code FeatureLevel.EVIDENCE}.
+     *
+     * @param needs the failure detection that would outlast the longer stall
+     */
+    record StallsReported(NodeName node, Duration stall, Duration needs, Instant at) implements Command {}
+
+    /**
+     * A member's delays of a week would have fitted that failure detection; zero takes that back. It needs
+     * {@code FeatureLevel.EVIDENCE}.
+     */
+    record CalmReported(NodeName node, Incarnation incarnation, Duration fits,
+            Instant at) implements Command {}
+
     /** A member's machine is about to be frozen, so it needs that grace. Zero ends it. */
     record FreezeAnnounced(NodeName node, Incarnation incarnation, Duration grace,
             Instant at) implements Command {}

@@ -39,6 +39,7 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
 
     private static final Duration LONGEST_BUDGET = Duration.ofMinutes(10);
     private static final Duration LATEST_RENEW_AGAIN = Duration.ofMillis(25);
+    private static final Duration STEP = Duration.ofMillis(500);
     private static final Duration LEAST_KILLING = Duration.ofMillis(20);
 
     /** The bounds of Raft's random election timeout. It is a fallback: heartbeats start elections sooner. */
@@ -73,6 +74,16 @@ public record Timings(Duration failureDetection, Duration lease, Duration isolat
     /** Derives L = 0.6 D and B = 0.4 D. L + B does not exceed D, so a resource is back after D. */
     public static Timings from(Duration failureDetection) {
         return new Timings(failureDetection, part(failureDetection, 3, 5), part(failureDetection, 2, 5));
+    }
+
+    /** The failure detection whose lease outlasts twice this delay, so that a slightly worse one fits too. */
+    public static Duration outlasting(Duration delay) {
+        return roundedUp(part(delay.multipliedBy(2), 5, 2));
+    }
+
+    /** The next multiple of 500 ms, and at least that. */
+    public static Duration roundedUp(Duration failureDetection) {
+        return STEP.multipliedBy(Math.max(1, Math.ceilDiv(failureDetection.toNanos(), STEP.toNanos())));
     }
 
     /** The interval at which every node asks every voter for its lease. */

@@ -43,6 +43,7 @@ public interface ClusterControl extends ClusterView {
         var notes = new ArrayList<>(PunctualityJson.advice(punctuality, timings));
         guardianTiming().ifPresent(guardian -> notes
                 .addAll(GuardianAdvice.of(guardian, punctuality.heartbeats().urgency(), timings)));
+        DetectionAdvice.ofRaised(state().configuration()).ifPresent(notes::add);
         history().trouble().ifPresent(why -> notes.add("this node records no history: " + why));
         notes.addAll(ShutdownBlockers.notes(state()));
         return notes;

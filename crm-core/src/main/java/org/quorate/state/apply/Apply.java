@@ -61,6 +61,8 @@ public final class Apply {
             case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
             case Command.SilenceNoted noted -> Graces.noted(state, noted);
             case Command.AllowanceAsked asked -> Allowances.asked(state, asked);
+            case Command.StallsReported report -> DetectionChanges.stalled(state, report);
+            case Command.CalmReported report -> DetectionChanges.calm(state, report);
             case Command.FreezeAnnounced freeze -> Freezes.announced(state, freeze);
             case Command.WitnessReported report -> Witnesses.reported(state, report);
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);

@@ -19,6 +19,7 @@ import org.quorate.state.ConfigurationChange;
 import org.quorate.state.SameParameters;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.FoundDetection;
 import org.quorate.state.ownership.TakeoverWaits;
 
 /** Applies a configuration change completely if it is valid, and otherwise not at all. */
@@ -35,7 +36,8 @@ final class ConfigurationChanges {
         return switch (ConfigurationEdits.apply(cib.current(), edits(state, edit))) {
             case EditResult.Impossible(var problems) -> Applied.refused(state, problems);
             case EditResult.Edited(var configuration) -> edited(state, edit,
-                    keepsLayouts(state) ? configuration : Layouts.REMOVED.in(configuration));
+                    FoundDetection.carriedOver(cib.current(),
+                            keepsLayouts(state) ? configuration : Layouts.REMOVED.in(configuration)));
         };
     }
 

@@ -50,6 +50,7 @@ public final class TermsChanges {
             case Command.NodeRestarting _,Command.ChangeVoters _,Command.VoterAdmitted _ -> true;
             case Command.FormPair _,Command.WentAlone _ -> true;
             case Command.AllowanceAsked _,Command.FreezeAnnounced _ -> true;
+            case Command.StallsReported _,Command.CalmReported _ -> true;
             case Command.SetAttributes set -> set.values().containsKey(Maintenance.ATTRIBUTE);
             default -> false;
         };
