@@ -1,6 +1,7 @@
 package org.quorate.agent;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /** How a run of an agent ended. */
 public sealed interface AgentOutcome {
@@ -59,6 +60,15 @@ public sealed interface AgentOutcome {
         return this instanceof Exited(var code, _, var output)
                 ? new Exited(code.degraded(), why, output)
                 : this;
+    }
+
+    /** Present if the agent never ran, so that this outcome says nothing of the service. */
+    default Optional<String> whyNotRun() {
+        return switch (this) {
+            case Exited _,TimedOut _ -> Optional.empty();
+            case NotInstalled(var why) -> Optional.of(why);
+            case CouldNotRun(var why) -> Optional.of(why);
+        };
     }
 
     /** The OCF code that decisions and failcounts use. A timeout is an error, as in Pacemaker. */

@@ -22,9 +22,12 @@ public record FailuresInARow(int needed, ExitCode expected, int count) {
                 PROMOTED.stream().anyMatch(role::equalsIgnoreCase) ? ExitCode.PROMOTED : ExitCode.OK, 0);
     }
 
+    /** A run whose agent never ran counts neither way. */
     public FailuresInARow after(AgentOutcome run) {
-        return new FailuresInARow(needed, expected,
-                run.code().isHealthy() ? 0 : Math.min(count + 1, needed));
+        return run.whyNotRun().isPresent()
+                ? this
+                : new FailuresInARow(needed, expected,
+                        run.code().isHealthy() ? 0 : Math.min(count + 1, needed));
     }
 
     /**
@@ -32,17 +35,17 @@ public record FailuresInARow(int needed, ExitCode expected, int count) {
      * because it is a second owner.
      */
     public AgentOutcome told(AgentOutcome run) {
+        if (run.whyNotRun().isPresent()) {
+            return new AgentOutcome.Exited(expected.degraded(),
+                    "its monitor could not be run, and is repeated: " + run.whyNotRun().get(), "");
+        }
         if (count == 0 || count == needed
                 || (run.code() == ExitCode.FAILED_PROMOTED && expected != ExitCode.PROMOTED)) {
             return run;
         }
-        var why = switch (run) {
-            case AgentOutcome.Exited(var code, var said, _) ->
-                "exit " + code.number() + " (" + code.text() + ")" + (said.isEmpty() ? "" : ", " + said);
-            case AgentOutcome.TimedOut _ -> "timed out";
-            case AgentOutcome.NotInstalled(var said) -> said;
-            case AgentOutcome.CouldNotRun(var said) -> said;
-        };
+        var why = run instanceof AgentOutcome.Exited(var code, var said, _)
+                ? "exit " + code.number() + " (" + code.text() + ")" + (said.isEmpty() ? "" : ", " + said)
+                : "timed out";
         return new AgentOutcome.Exited(expected.degraded(),
                 "monitor failure " + count + " of " + needed + " in a row (fall): " + why, "");
     }

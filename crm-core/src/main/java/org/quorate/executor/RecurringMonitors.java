@@ -32,6 +32,8 @@ final class RecurringMonitors implements MonitorRunner {
     private static final Duration LONGEST = Duration.ofHours(24);
     /** The first run comes soon, but leaves time for other resources that are still starting. */
     private static final Duration FIRST = Duration.ofMillis(500);
+    /** The longest pause after a run whose agent could not be run. */
+    private static final Duration AGAIN = Duration.ofSeconds(1);
 
     private final TimedOperations operations;
     private final JobQueue jobs;
@@ -116,6 +118,8 @@ final class RecurringMonitors implements MonitorRunner {
         private @Nullable AgentOutcome reported;
         private FailuresInARow failures;
         private boolean ended;
+        /** Whether the last run could not look at the service. */
+        private boolean isBlind;
         /** Whether the next run is to follow the current one at once. */
         private boolean isAwaited;
         /** The timer of the next run. */
@@ -182,8 +186,23 @@ final class RecurringMonitors implements MonitorRunner {
                 exits.runs(call);
                 events.runs(call);
             }
-            finish(new AgentResult(ticket, counted(outcome), started, now));
-            scheduleNext(operations.rest(call));
+            var rest = operations.rest(call);
+            boolean hasLooked = outcome.whyNotRun().isEmpty();
+            if (hasLooked || !isBlindOrFailed()) {
+                finish(new AgentResult(ticket, counted(outcome), started, now));
+            }
+            setBlind(!hasLooked);
+            scheduleNext(hasLooked || rest.compareTo(AGAIN) < 0 ? rest : AGAIN);
+        }
+
+        /** A run that could not look takes back no failure, and its reason is told only once. */
+        private synchronized boolean isBlindOrFailed() {
+            return isBlind
+                    || (reported != null && reported.code().degraded() != failures.expected().degraded());
+        }
+
+        private synchronized void setBlind(boolean changed) {
+            isBlind = changed;
         }
 
         private synchronized AgentOutcome counted(AgentOutcome outcome) {

@@ -14,6 +14,7 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.agent.Shortage;
 import org.quorate.agent.Vault;
 import org.quorate.executor.folders.AgentOutput;
 import org.quorate.executor.folders.Closings;
@@ -107,15 +108,24 @@ public final class AgentLauncher {
                     "there is no " + call.agent() + " on this node (" + file + ")");
         }
         if (!file.toFile().canExecute()) {
-            return new AgentOutcome.Exited(ExitCode.PERMISSION, file + " is not executable", "");
+            var why = file + " is not executable";
+            return call.isRecurring()
+                    ? new AgentOutcome.CouldNotRun(why)
+                    : new AgentOutcome.Exited(ExitCode.PERMISSION, why, "");
         }
         var command = new ArrayList<>(List.of(file.toString()));
         command.addAll(arguments);
         var spawn = new AgentProcess.Spawn(command, environment.of(call), "");
         return switch (launch(spawn, call.timeout(), run, AgentOutput.KEPT)) {
             case Ended.Ran(AgentProcess.End.Exited(int status), var out, var error) -> {
+                var outcome = exited(call, status, out, error);
+                var shortage = ShortOfProcesses.during(call, outcome.code(), error,
+                        (trial, limit) -> command(trial, limit, run));
+                if (shortage.isPresent()) {
+                    yield new AgentOutcome.CouldNotRun(shortage.get());
+                }
                 told.accept(status);
-                yield exited(call, status, out, error);
+                yield outcome;
             }
             case Ended.Ran(AgentProcess.End.OutOfTime _, var out, var error) ->
                 new AgentOutcome.TimedOut(call.timeout(), error + out);
@@ -141,8 +151,9 @@ public final class AgentLauncher {
     /** Runs a command with additional environment variables. */
     public Ended command(List<String> command, Map<String, String> variables, Duration timeout,
             AgentRun run) {
-        return launch(new AgentProcess.Spawn(command, environment.with(variables), ""), timeout, run,
-                AgentOutput.KEPT);
+        return ShortOfProcesses
+                .judged(launch(new AgentProcess.Spawn(command, environment.with(variables), ""),
+                        timeout, run, AgentOutput.KEPT));
     }
 
     /** The result of a run. */
@@ -183,7 +194,7 @@ public final class AgentLauncher {
         } catch (Unsealing.SealedElsewhere e) {
             return new Ended.NotStarted(String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return new Ended.NotStarted("cannot start a process: " + e.getMessage());
+            return new Ended.NotStarted(Shortage.NO_PROCESS + e.getMessage());
         } catch (InterruptedException e) {
             run.cancel();
             Thread.currentThread().interrupt();
