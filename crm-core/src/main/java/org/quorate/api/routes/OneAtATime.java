@@ -9,6 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.quorate.api.callers.Call;
 import org.quorate.api.http.Reply;
+import org.quorate.membership.priority.Threads;
 
 /**
  * Runs long calls one at a time on a platform thread, so that they delay neither other calls nor the virtual
@@ -33,7 +34,7 @@ final class OneAtATime {
         }
         try {
             var task = new FutureTask<>(work);
-            Thread.ofPlatform().name(subject + "-query").daemon().start(task);
+            Threads.start(Thread.ofPlatform().name(subject + "-query").daemon(), task);
             return task.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException cause && !(cause instanceof UncheckedIOException)) {

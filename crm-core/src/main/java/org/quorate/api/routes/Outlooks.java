@@ -13,6 +13,7 @@ import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Survival;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.priority.Threads;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
@@ -61,10 +62,10 @@ public final class Outlooks {
             keep(state, sentence(state.configuration(), survival), survival);
         } else if (isRehearsing.compareAndSet(false, true)) {
             // A virtual thread would keep its carrier from the agents' threads.
-            Thread.ofPlatform().name("outlook").daemon()
+            Threads.start(Thread.ofPlatform().name("outlook").daemon()
                     .uncaughtExceptionHandler((_, e) -> LoggerFactory.getLogger(Outlooks.class)
-                            .error("the loss of a node could not be rehearsed", e))
-                    .start(() -> keepAndRest(state, survival));
+                            .error("the loss of a node could not be rehearsed", e)),
+                    () -> keepAndRest(state, survival));
         }
     }
 

@@ -24,6 +24,7 @@ import org.quorate.daemon.settings.VoterAddresses;
 import org.quorate.membership.LocalReplica;
 import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.priority.RealTime;
+import org.quorate.membership.priority.Threads;
 import org.quorate.membership.setup.Advice;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.ForcedQuorum;
@@ -204,8 +205,8 @@ public final class PairKeeper implements AutoCloseable {
     }
 
     private void aside(Supplier<Optional<PairEvent>> work) {
-        Thread.ofPlatform().name("replica").daemon().uncaughtExceptionHandler(Crash::end)
-                .start(() -> work.get().ifPresent(thread::offer));
+        Threads.start(Thread.ofPlatform().name("replica").daemon().uncaughtExceptionHandler(Crash::end),
+                () -> work.get().ifPresent(thread::offer));
     }
 
     @Override

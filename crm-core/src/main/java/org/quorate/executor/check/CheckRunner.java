@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
+import org.quorate.membership.priority.Threads;
 import org.quorate.model.text.Durations;
 
 /** Runs check attempts, each on its own thread and with a timeout. Thread-safe. */
@@ -41,7 +42,7 @@ public final class CheckRunner {
             var task = new FutureTask<>(() -> seen(subject, attempt));
             open.put(who, task);
             var thread = maySleepInKernel(subject) ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
-            thread.name("check-" + who).start(() -> {
+            Threads.start(thread.name("check-" + who), () -> {
                 task.run();
                 open.remove(who, task);
             });

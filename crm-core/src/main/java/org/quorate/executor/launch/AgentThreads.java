@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.quorate.membership.priority.Threads;
 
 /** The platform threads that start and await agents. A virtual thread would keep its carrier in a start. */
 public final class AgentThreads {
@@ -23,21 +24,7 @@ public final class AgentThreads {
      */
     public static void start(Runnable task) {
         if (!TO_IDLE.offer(task)) {
-            Thread.ofVirtual().start(() -> {
-                if (!accepts(task)) {
-                    task.run();
-                }
-            });
-        }
-    }
-
-    private static boolean accepts(Runnable task) {
-        try {
-            POOL.execute(task);
-            return true;
-        } catch (OutOfMemoryError _) {
-            // That is how Java says that it got no thread.
-            return false;
+            Thread.ofVirtual().start(() -> Threads.execute(POOL, task));
         }
     }
 }
