@@ -7,12 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.quorate.model.text.Printable;
 
 /**
@@ -22,9 +16,6 @@ import org.quorate.model.text.Printable;
  */
 public final class LogFile extends OutputStream {
 
-    /** How many lines may wait for a slow disk. Further lines are counted and dropped. */
-    private static final int MOST_WAITING = 10_000;
-
     /** The file in which {@code crm cluster start} captures a daemon's output before its log is open. */
     private static final String OUTPUT = "quorated.out";
 
@@ -33,31 +24,14 @@ public final class LogFile extends OutputStream {
 
     private static final Path STANDARD_OUTPUT = Path.of("/proc/self/fd/1");
 
-    private sealed interface Item {
-
-        final class Lines implements Item {
-
-            private final byte[] bytes;
-
-            private Lines(byte[] bytes) {
-                this.bytes = bytes;
-            }
-        }
-
-        record Reopen() implements Item {}
-
-        record Mark(CountDownLatch reached) implements Item {}
-    }
-
     private final Path path;
     private final RotatingFile file;
     private final OutputStream console;
     private final boolean isCopied;
     private final boolean isJournal;
-    /** Neither takes a lock, because real-time threads log too. */
-    private final BlockingQueue<Item> queue = new LinkedTransferQueue<>();
-    private final Semaphore room = new Semaphore(MOST_WAITING);
-    private final AtomicLong lost = new AtomicLong();
+    private final LineQueue toFile = new LineQueue(lines -> put(shown(lines)));
+    /** Apart from the file's, because a journal or a pipe may stop reading. */
+    private final LineQueue toConsole = new LineQueue(this::writeToConsole);
     private boolean isFailing;
 
     private LogFile(Path path, RotatingFile.Limits limits, OutputStream console, Path output) {
@@ -69,7 +43,7 @@ public final class LogFile extends OutputStream {
     }
 
     /**
-     * Opens the log, and starts the thread that writes it.
+     * Opens the log, and starts the threads that write it.
      *
      * @param console the standard output as it was when the daemon started
      */
@@ -80,7 +54,8 @@ public final class LogFile extends OutputStream {
     /** @param output the file behind {@code console} */
     static LogFile open(Path path, RotatingFile.Limits limits, OutputStream console, Path output) {
         var log = new LogFile(path, limits, console, output);
-        Thread.ofPlatform().daemon().name("quorate-log").start(log::run);
+        log.toFile.start("quorate-log");
+        log.toConsole.start("quorate-output");
         return log;
     }
 
@@ -112,53 +87,18 @@ public final class LogFile extends OutputStream {
     /** Queues lines. Thread-safe. */
     @Override
     public void write(byte[] bytes, int from, int length) {
-        if (!offer(new Item.Lines(Arrays.copyOfRange(bytes, from, from + length)))) {
-            lost.incrementAndGet();
-        }
+        toFile.add(Arrays.copyOfRange(bytes, from, from + length));
     }
 
     /** Reopens the file by its name, as after rotation. */
     public void reopen() {
-        var _ = offer(new Item.Reopen());
-    }
-
-    private boolean offer(Item item) {
-        return room.tryAcquire() && queue.add(item);
+        var _ = toFile.offer(this::closeFile);
     }
 
     /** Waits until all queued lines are written; false if the limit expires first. */
     boolean await(Duration limit) {
-        var mark = new Item.Mark(new CountDownLatch(1));
         long deadline = System.nanoTime() + limit.toNanos();
-        try {
-            return room.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS) && queue.add(mark)
-                    && mark.reached().await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void run() {
-        try {
-            while (true) {
-                var item = queue.take();
-                room.release();
-                switch (item) {
-                    case Item.Lines lines -> {
-                        long missing = lost.getAndSet(0);
-                        if (missing > 0) {
-                            put(text("(" + missing + " lines are missing here: the log took too long)\n"));
-                        }
-                        put(shown(lines.bytes));
-                    }
-                    case Item.Reopen() -> closeFile();
-                    case Item.Mark(var reached) -> reached.countDown();
-                }
-            }
-        } catch (InterruptedException e) {
-            closeFile();
-        }
+        return toFile.await(limit) && toConsole.await(Duration.ofNanos(deadline - System.nanoTime()));
     }
 
     /** Escapes control characters. */
@@ -183,14 +123,13 @@ public final class LogFile extends OutputStream {
             isWritten = false;
             if (!isFailing) {
                 isFailing = true;
-                writeToConsole(text(
+                toConsole.add(text(
                         "quorated: the log " + path + " cannot be written, so it goes to standard output: "
                                 + e + "\n"));
             }
         }
-        if ((isCopied || !isWritten) && !writeToConsole(isJournal ? withPriority(lines) : lines)
-                && !isWritten) {
-            lost.incrementAndGet();
+        if (isCopied || !isWritten) {
+            toConsole.add(isJournal ? withPriority(lines) : lines);
         }
     }
 
@@ -207,14 +146,12 @@ public final class LogFile extends OutputStream {
         return prefix.isEmpty() ? lines : text(event.replaceAll("(?m)^", prefix));
     }
 
-    /** Writes to standard output. Returns false if the lines were not written there. */
-    private boolean writeToConsole(byte[] lines) {
+    private void writeToConsole(byte[] lines) {
         try {
             console.write(lines);
             console.flush();
-            return true;
-        } catch (IOException e) {
-            return false;
+        } catch (IOException _) {
+            // There is no other place to say so.
         }
     }
 
@@ -226,7 +163,7 @@ public final class LogFile extends OutputStream {
         try {
             file.close();
         } catch (IOException e) {
-            writeToConsole(text("quorated: closing the log " + path + ": " + e + "\n"));
+            toConsole.add(text("quorated: closing the log " + path + ": " + e + "\n"));
         }
     }
 }

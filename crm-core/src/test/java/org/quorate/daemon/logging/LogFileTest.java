@@ -1,6 +1,7 @@
 package org.quorate.daemon.logging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -126,7 +127,7 @@ class LogFileTest {
     }
 
     @Test
-    void loggingNeverBlocksAndDroppedLinesAreCounted() throws IOException {
+    void aStalledReaderHoldsUpNeitherTheLoggersNorTheFile() throws IOException {
         var goOn = new CountDownLatch(1);
         var stuck = new OutputStream() {
 
@@ -134,6 +135,7 @@ class LogFileTest {
             public void write(int one) throws IOException {
                 try {
                     goOn.await();
+                    console.write(one);
                 } catch (InterruptedException e) {
                     throw new IOException(e);
                 }
@@ -143,11 +145,16 @@ class LogFileTest {
         for (int i = 0; i < 20_000; i++) {
             log.write('\n');
         }
+        await().atMost(LIMIT).untilAsserted(() -> {
+            log.write('!');
+            assertThat(file).content().contains("!");
+        });
         assertThat(log.await(Duration.ZERO)).isFalse();
         goOn.countDown();
         assertThat(log.await(LIMIT)).isTrue();
         say(log, "after");
 
-        assertThat(Files.readString(file)).contains("lines are missing here").endsWith("after\n");
+        assertThat(console.toString(StandardCharsets.UTF_8)).contains("lines are missing here")
+                .endsWith("after\n");
     }
 }
