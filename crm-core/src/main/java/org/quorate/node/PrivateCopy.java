@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -31,7 +32,7 @@ final class PrivateCopy {
      * The last applied state, in which all other nodes are lost. What this node may be running is probed
      * again, which also begins its monitors. What is known to be stopped can start at once.
      */
-    static LocalState of(NodeStep step, SortedSet<ResourceId> served) {
+    static LocalState of(NodeStep step, SortedSet<ResourceId> served, SortedSet<ResourceId> kept) {
         var real = step.cluster();
         var at = step.now.wall();
         long first = APART + step.ticket() * EACH;
@@ -48,14 +49,31 @@ final class PrivateCopy {
             copy = joined(step, copy);
             mine = Objects.requireNonNull(copy.nodes().get(step.self())).incarnation();
         } else {
-            var unsure = served.stream().filter(id -> !isAtRest(real, step.self(), id)).toList();
-            copy = after(copy, new Command.Forget("stopgap-" + first, Command.What.REFRESH, unsure,
-                    List.of(step.self()), at)).state();
+            var unsure = Stream.concat(served.stream().filter(id -> !isAtRest(real, step.self(), id)),
+                    kept.stream().filter(id -> !KeptResources.isSteady(step, id))).toList();
+            if (!unsure.isEmpty()) {
+                copy = after(copy, new Command.Forget("stopgap-" + first, Command.What.REFRESH, unsure,
+                        List.of(step.self()), at)).state();
+            }
+            for (var id : kept) {
+                copy = withoutMonitors(copy, id, step.self());
+            }
         }
         return LocalState.initial(step.state.self()).withCluster(copy)
                 .withPhase(new LocalState.Phase.In(mine, LocalState.Intent.STAY))
                 .withLease(new LocalState.LeaseClock(mine, Long.MIN_VALUE, Long.MAX_VALUE))
                 .withCounters(new LocalState.Counters(0, first));
+    }
+
+    /** The monitors end with the incarnation, so the copy must begin its own. */
+    private static ClusterState withoutMonitors(ClusterState copy, ResourceId id, NodeName self) {
+        var known = copy.resource(id).on(self);
+        if (!(known.activity() instanceof Activity.Active)) {
+            return copy;
+        }
+        var operations = new TreeMap<>(known.operations());
+        operations.keySet().removeIf(key -> !key.endsWith("_0"));
+        return copy.with(id, copy.resource(id).with(self, known.withOperations(operations)));
     }
 
     /** A node that is out is no voter in its own state, so the copy has no list. */

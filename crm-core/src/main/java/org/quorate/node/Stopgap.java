@@ -5,6 +5,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.quorate.decision.StopgapPlan;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ResourceOnNode;
 
@@ -13,9 +15,11 @@ import org.quorate.state.ResourceOnNode;
  *
  * @param local a controller's state whose cluster is the private copy, and whose lease never ends
  * @param served the resources that it may start and stop
+ * @param kept the at-most-one resources that it looks after
  * @param decision where the next decision stands
  */
-public record Stopgap(LocalState local, SortedSet<ResourceId> served, Deciding decision) {
+public record Stopgap(LocalState local, SortedSet<ResourceId> served, StopgapPlan.Kept kept,
+        Deciding decision) {
 
     public Stopgap {
         served = Collections.unmodifiableSortedSet(new TreeSet<>(served));
@@ -40,8 +44,17 @@ public record Stopgap(LocalState local, SortedSet<ResourceId> served, Deciding d
 
     /** What this node knows of the served resources on itself. */
     public SortedMap<ResourceId, ResourceOnNode> known() {
+        return knownOf(served.stream());
+    }
+
+    /** The same, and of the resources that it keeps. */
+    public SortedMap<ResourceId, ResourceOnNode> knownWithKept() {
+        return knownOf(Stream.concat(served.stream(), kept.watched().stream()));
+    }
+
+    private SortedMap<ResourceId, ResourceOnNode> knownOf(Stream<ResourceId> ids) {
         var known = new TreeMap<ResourceId, ResourceOnNode>();
-        served.forEach(id -> known.put(id, local.cluster().resource(id).on(local.self().name())));
+        ids.forEach(id -> known.put(id, local.cluster().resource(id).on(local.self().name())));
         return known;
     }
 }

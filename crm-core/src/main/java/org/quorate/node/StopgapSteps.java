@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.quorate.agent.AgentCall;
+import org.quorate.agent.AgentOutcome;
 import org.quorate.decision.StopgapPlan;
+import org.quorate.model.ResourceId;
 import org.quorate.node.LocalState.Intent;
 import org.quorate.node.LocalState.Phase;
 import org.quorate.node.Stopgap.Deciding;
@@ -17,8 +20,9 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Stopgaps;
 
 /**
- * Serves at-least-one resources while no majority answers (docs/design/pair.md). The node gives its
- * incarnation up for that, so the log learns from the next one's probes what runs here.
+ * Serves at-least-one resources, and looks after {@link KeptResources}, while no majority answers
+ * (docs/design/pair.md). The node gives its incarnation up for that, so the log learns from the next one's
+ * probes what runs here.
  */
 final class StopgapSteps {
 
@@ -35,11 +39,9 @@ final class StopgapSteps {
 
     /** Begins to serve if no majority answers, and takes note of this node's checks. */
     static void unheard(NodeStep step, NodeEvent.Unheard unheard) {
-        if (step.state.stopgap().isEmpty() && unheard.isCutOff() && mayBegin(step)) {
-            var served = Stopgaps.served(step.cluster(), step.self());
-            var local = PrivateCopy.of(step, served);
-            IsolationPhase.lost(step, "no majority answers, so it serves by itself " + served);
-            step.state = step.state.withStopgap(Optional.of(new Stopgap(local, served, Deciding.NEVER)));
+        if (step.state.stopgap().isEmpty() && unheard.isCutOff() && Stopgaps.areWanted(step.cluster())
+                && mayBegin(step)) {
+            begin(step);
         }
         within(step, inner -> {
             var known = Objects.requireNonNull(inner.cluster().nodes().get(step.self())).attributes();
@@ -52,6 +54,15 @@ final class StopgapSteps {
         });
     }
 
+    private static void begin(NodeStep step) {
+        var served = Stopgaps.served(step.cluster(), step.self());
+        var kept = KeptResources.atFirst(step);
+        var local = PrivateCopy.of(step, served, kept.watched());
+        IsolationPhase.lost(step, "no majority answers, so it serves by itself " + served
+                + (kept.watched().isEmpty() ? "" : " and looks after " + kept.watched()));
+        step.state = step.state.withStopgap(Optional.of(new Stopgap(local, served, kept, Deciding.NEVER)));
+    }
+
     private static boolean mayBegin(NodeStep step) {
         var known = step.cluster().nodes().get(step.self());
         boolean stays = switch (step.state.phase()) {
@@ -60,8 +71,7 @@ final class StopgapSteps {
             case Phase.Joining joining -> joining.intent() == Intent.STAY;
             case Phase.Isolating _,Phase.Gone _,Phase.Away _ -> false;
         };
-        return stays && Stopgaps.areWanted(step.cluster())
-                && Stopgaps.dataNodes(step.cluster()).contains(step.self());
+        return stays && Stopgaps.dataNodes(step.cluster()).contains(step.self());
     }
 
     static void actionEnded(NodeStep step, NodeEvent.ActionEnded ended) {
@@ -88,6 +98,9 @@ final class StopgapSteps {
 
     /** Asks for the next decision, or drops the copy once the node has joined or is leaving. */
     static void advance(NodeStep step) {
+        if (KeptResources.dueAt(step).orElse(Long.MAX_VALUE) <= step.now.bootNanos() && mayBegin(step)) {
+            begin(step);
+        }
         if (step.state.stopgap().isEmpty()) {
             return;
         }
@@ -105,20 +118,23 @@ final class StopgapSteps {
         if (!last.isOpen()
                 && (last.index() < copy.position().index() || last.againAt() <= step.now.bootNanos())) {
             with(step, stopgap, new Deciding(copy.position().index(), true, Long.MAX_VALUE));
-            step.add(new NodeEffect.Decide(new StopgapPlan.Question(copy, step.self(), stopgap.served())));
+            step.add(new NodeEffect.Decide(
+                    new StopgapPlan.Question(copy, step.self(), stopgap.served(), stopgap.kept())));
         }
     }
 
-    static LongStream wakeUps(LocalState state) {
-        return state.stopgap().stream()
+    static LongStream wakeUps(NodeStep step) {
+        var begins = KeptResources.dueAt(step).stream().filter(at -> at > step.now.bootNanos());
+        return LongStream.concat(begins, step.state.stopgap().stream()
                 .flatMapToLong(stopgap -> LongStream.concat(LongStream.of(stopgap.decision().againAt()),
                         stopgap.local().graces().wakeUps()))
-                .filter(at -> at != Long.MAX_VALUE);
+                .filter(at -> at != Long.MAX_VALUE));
     }
 
     private static void with(NodeStep step, Stopgap stopgap, Deciding decision) {
         step.state = step.state
-                .withStopgap(Optional.of(new Stopgap(stopgap.local(), stopgap.served(), decision)));
+                .withStopgap(Optional
+                        .of(new Stopgap(stopgap.local(), stopgap.served(), stopgap.kept(), decision)));
     }
 
     /**
@@ -141,9 +157,18 @@ final class StopgapSteps {
             perform(step, inner, done);
             inner.state.actions().started().keySet().stream().filter(id -> step.holds().of(id).isEmpty())
                     .forEach(id -> step.hold(step.holds().with(id, UNTIL_PROBED)));
-            step.state = step.state
-                    .withStopgap(Optional.of(new Stopgap(inner.state, stopgap.served(), stopgap.decision())));
+            var kept = KeptResources.afterProbes(step, stopgap.kept(), inner.cluster());
+            step.state = step.state.withStopgap(
+                    Optional.of(new Stopgap(inner.state, stopgap.served(), kept, stopgap.decision())));
         });
+    }
+
+    /** The log may have given a kept resource away since its restart was decided. */
+    private static boolean isGivenUp(NodeStep step, AgentCall call) {
+        var id = new ResourceId(call.resource());
+        return call.action().activates() && step.state.stopgap()
+                .filter(stopgap -> stopgap.kept().watched().contains(id)).isPresent()
+                && !KeptResources.isKept(step, id);
     }
 
     /** Returns how many effects have been performed. */
@@ -159,6 +184,9 @@ final class StopgapSteps {
                     Monitors.dropUnwanted(inner);
                 }
                 case NodeEffect.Say(var line) -> step.say("without a majority: " + line);
+                case NodeEffect.RunAction(var action, var call) when isGivenUp(step, call) ->
+                    Reports.actionEnded(inner, new NodeEvent.ActionEnded(action,
+                            new AgentOutcome.CouldNotRun("this node has given it up"), Duration.ZERO));
                 case NodeEffect other -> step.add(other);
             }
         }

@@ -21,7 +21,7 @@ final class WakeUps {
         var state = step.state;
         var now = step.now;
         var times = Stream.of(retries(state), joining(state), holds(step), leaving(state, now),
-                state.graces().wakeUps(), StopgapSteps.wakeUps(state),
+                state.graces().wakeUps(), StopgapSteps.wakeUps(step),
                 step.hasMoreToDo ? LongStream.of(now.plus(BETWEEN_STEPS)) : LongStream.empty())
                 .flatMapToLong(stream -> stream);
         var first = times.min();

@@ -69,6 +69,19 @@ final class OneNode {
         return node.restarted(Inheritance.NOTHING);
     }
 
+    /** The same under the rules of a pair. */
+    static OneNode ofPair() {
+        return new OneNode(Story.ofPair(), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING)
+                .restarted(Inheritance.NOTHING);
+    }
+
+    /** The next daemon of this node, which begins now and has seen nothing yet. */
+    OneNode next(Inheritance inheritance) {
+        var next = new OneNode(story, "life-n1-next", local.self().traits(), inheritance);
+        next.now = now;
+        return next;
+    }
+
     /** One of two nodes, which has begun to start an at-least-one {@code vip} by itself. */
     static OneNode startingWithoutAMajority() {
         var node = ofTwo();
