@@ -30,9 +30,11 @@ import org.quorate.history.EntryNotes;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.RecentWorst;
+import org.quorate.membership.priority.Threads;
 import org.quorate.model.ResourceId;
 import org.quorate.model.WitnessAgents;
 import org.quorate.node.Leaving;
+import org.quorate.node.LocalState;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.node.isolation.GuardOrders;
@@ -71,6 +73,8 @@ public final class Effects {
     private final ConcurrentMap<Long, Runnable> verdicts = new ConcurrentHashMap<>();
     /** {@link #LONGEST_GUARD} minus the time left when the guardian's deadline was extended. */
     private final RecentWorst guardUsed;
+    private final OrdersFirst ordersFirst;
+    private final IdleLooks idleLooks;
 
     /** The components that perform the effects. */
     public record Parts(Membership membership, LocalExecutor executor, Guardian guardian,
@@ -87,6 +91,11 @@ public final class Effects {
         this.replicated = replicated;
         this.parts = parts;
         guardUsed = new RecentWorst(parts.membership().clock().nanos());
+        // After a failure the guardian keeps the previous orders, which cover all that has begun.
+        ordersFirst = new OrdersFirst(parts.guardian()::orders, this::instruct, this::performNow,
+                why -> failWithin(Duration.ZERO, why));
+        idleLooks = new IdleLooks(parts.executor().runner(), lastTicket::incrementAndGet,
+                log::tell);
     }
 
     /** The effects on the replicated log, which the DC's thread uses too. */
@@ -119,6 +128,17 @@ public final class Effects {
     }
 
     void perform(NodeEffect effect) {
+        ordersFirst.perform(effect, parts.membership().clock().nanos());
+    }
+
+    /** Does the work that no step asks for. Returns the time at which this must be called again. */
+    long afterStep(LocalState local) {
+        long now = parts.membership().clock().nanos();
+        idleLooks.advance(local, now);
+        return ordersFirst.catchUp(now);
+    }
+
+    private void performNow(NodeEffect effect) {
         switch (effect) {
             case NodeEffect.RunAction(var action, var call) -> run(action, call);
             case NodeEffect.KillAction(var action) -> kill(action);
@@ -148,19 +168,18 @@ public final class Effects {
             case NodeEffect.TakeIncarnation(var incarnation) -> parts.membership().incarnation(incarnation);
             case NodeEffect.Isolate isolate -> parts.isolator().isolate(isolate);
             case NodeEffect.Postpone postpone -> parts.isolator().postpone(postpone);
-            case NodeEffect.Instruct(var changed) -> instruct(changed);
             case NodeEffect.Pause(var resource) -> parts.executor().pauses().pause(resource.value(),
                     isCertain -> parts.inbox().accept(new NodeEvent.Paused(resource, isCertain)));
             case NodeEffect.Resume(var starts) -> starts.forEach(this::resume);
             case NodeEffect.Kill(var resource) -> parts.isolator().kill(resource);
             case NodeEffect.Examine examine -> parts.endings().examine(examine);
-            case NodeEffect.Decide(var question) -> Thread.ofPlatform().name("quorate-stopgap").daemon()
-                    .uncaughtExceptionHandler(Crash::end).start(() -> parts.inbox()
-                            .accept(new NodeEvent.Decided(decide(question))));
+            case NodeEffect.Decide(var question) -> Threads.start(
+                    Thread.ofPlatform().name("quorate-stopgap").daemon().uncaughtExceptionHandler(Crash::end),
+                    () -> parts.inbox().accept(new NodeEvent.Decided(decide(question))));
             case NodeEffect.Announce(var resource) -> parts.executor().announce(resource.value());
             case NodeEffect.Exit(var why) -> ended.complete(why);
-            case NodeEffect.WakeAt _,NodeEffect.Say _ ->
-                throw new IllegalStateException("done by the loop");
+            case NodeEffect.WakeAt _,NodeEffect.Say _,NodeEffect.Instruct _ ->
+                throw new IllegalStateException("done before it gets here: " + effect);
         }
     }
 
@@ -172,12 +191,14 @@ public final class Effects {
                             Duration.ZERO));
             return;
         }
+        idleLooks.giveWay();
         parts.executor().runner().run(begin(action, Optional.of(call)), call);
     }
 
     private StopgapPlan decide(StopgapPlan.Question question) {
         var copy = replicated.ages().learned(question.copy()).state();
-        return StopgapPlan.of(new StopgapPlan.Question(copy, question.self(), question.served()),
+        return StopgapPlan.of(
+                new StopgapPlan.Question(copy, question.self(), question.served(), question.kept()),
                 Instant.now());
     }
 
@@ -191,21 +212,16 @@ public final class Effects {
         }
     }
 
-    private void instruct(GuardOrders changed) {
+    private void instruct(GuardOrders changed) throws IOException {
         var orders = parts.guardian().orders();
         if (orders.base() != GuardOrders.NO_BASE && changed.base() > orders.base()) {
             long now = parts.membership().clock().nanos();
             guardUsed.add(LONGEST_GUARD - (orders.base() - now), now);
         }
-        try {
-            parts.executor().expect(changed);
-            parts.guardian().instruct(changed);
-            parts.endings().follow(changed);
-            parts.executor().follow(changed);
-        } catch (IOException e) {
-            // The guardian keeps the previous orders, which cover all that has begun.
-            failWithin(Duration.ZERO, "the guardian's orders cannot be written: " + e.getMessage());
-        }
+        parts.executor().expect(changed);
+        parts.guardian().instruct(changed);
+        parts.endings().follow(changed);
+        parts.executor().follow(changed);
         parts.guardian().timing()
                 .flatMap(timing -> Allowances.toAskFor(replicated.current(), self, timing.takes()))
                 .ifPresent(length -> parts.inbox().accept(new NodeEvent.AllowanceNeeded(length)));
@@ -278,7 +294,9 @@ public final class Effects {
     public void agentEnded(AgentResult result) {
         var running = actions.remove(result.ticket());
         if (running == null) {
-            parts.isolator().stopEnded(result);
+            if (!idleLooks.take(result)) {
+                parts.isolator().stopEnded(result);
+            }
             return;
         }
         tickets.remove(running.action());

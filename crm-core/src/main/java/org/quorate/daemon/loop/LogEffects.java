@@ -113,6 +113,11 @@ public final class LogEffects {
         offer(submit);
     }
 
+    /** Submits a command whose sender looks again anyway, and so needs no answer. */
+    void tell(Command command) {
+        var _ = membership.log().submit(CommandCodec.encode(command, EntryNotes.NONE), limit(command));
+    }
+
     private void offer(NodeEffect.Submit submit) {
         var entry = CommandCodec.encode(submit.command(), submit.command() instanceof Command.NodeJoined
                 ? EntryNotes.NONE.after(alone.get())

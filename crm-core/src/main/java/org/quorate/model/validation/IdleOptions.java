@@ -42,7 +42,7 @@ public final class IdleOptions {
             new Idle(value -> !value.isEmpty() && OperationTimes.parseOrigin(value).isEmpty(),
                     "it takes a time such as 02:00 or 2030-01-06T02:00+01:00"),
             "role", new Idle(value -> value.toLowerCase(Locale.ROOT).equals("stopped"),
-                    "only running resources are monitored; nodes are probed when they join"));
+                    "none is needed: each node probes the resources that it does not run every few minutes"));
 
     private final List<Problem> problems = new ArrayList<>();
 
