@@ -2,7 +2,6 @@ package org.quorate.daemon;
 
 import java.io.IOException;
 import java.nio.channels.FileLock;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +36,7 @@ import org.quorate.daemon.notices.NoticeKeeper;
 import org.quorate.daemon.ports.ApiCertificates;
 import org.quorate.daemon.ports.Ports;
 import org.quorate.daemon.process.Crash;
+import org.quorate.daemon.process.RunFolder;
 import org.quorate.daemon.process.RunLock;
 import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.daemon.replica.VoterKeeper;
@@ -130,7 +130,7 @@ final class Daemon implements AutoCloseable {
     private Daemon(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         this.settings = settings;
         places = new VoterAddresses(settings.node(), settings.peers());
-        Files.createDirectories(settings.folders().run());
+        RunFolder.provide(settings.folders().run());
         lock = RunLock.ofDaemon(settings.folders().run());
         SecurityWarnings.atStart(settings);
         var sink = new AtomicReference<Effects>();
@@ -265,10 +265,6 @@ final class Daemon implements AutoCloseable {
      *
      * @throws LogStartFailed when the log is damaged, missing, or its address is in use
      */
-    static Daemon start(DaemonSettings settings) throws IOException, LogStartFailed {
-        return start(settings, Guardian::start);
-    }
-
     static Daemon start(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         var daemon = new Daemon(settings, guardians);
         daemon.membership.takeErrandsWith(new ErrandRunner(settings.folders()));

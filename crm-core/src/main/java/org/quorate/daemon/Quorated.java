@@ -6,6 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToIntFunction;
 import org.quorate.daemon.enrolment.Enrol;
 import org.quorate.daemon.logging.LogConfiguration;
@@ -15,8 +19,10 @@ import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.process.HangUp;
 import org.quorate.daemon.process.Program;
 import org.quorate.daemon.process.RestartMark;
+import org.quorate.daemon.process.Understudy;
 import org.quorate.daemon.settings.DaemonSettings;
 import org.quorate.daemon.settings.SettingsFile;
+import org.quorate.executor.isolation.Guardian;
 import org.quorate.executor.operations.PlainCheck;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Timings;
@@ -24,6 +30,7 @@ import org.quorate.membership.assembly.MembershipAssembly;
 import org.quorate.membership.assembly.MembershipSettings;
 import org.quorate.membership.priority.LockedMemory;
 import org.quorate.membership.priority.OrdinaryThreads;
+import org.quorate.membership.priority.Threads;
 import org.quorate.model.Problem;
 import org.quorate.model.Release;
 import org.quorate.model.text.Printable;
@@ -50,6 +57,7 @@ public final class Quorated {
     /** How often a daemon that was told to stop logs what it waits for. */
     private static final Duration REPORT_EVERY = Duration.ofSeconds(10);
 
+    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
     private static final String HELP = """
             quorated - the cluster resource manager daemon
 
@@ -166,13 +174,22 @@ public final class Quorated {
     /** Reports the reason both on the console and in the log file. */
     private int refusedToServe(Problem problem) {
         log().error("quorated ends: {}", problem);
-        return refused(List.of(problem));
+        // A daemon that has failed must end, also while nobody reads its output.
+        return CompletableFuture.supplyAsync(() -> refused(List.of(problem)), Thread::startVirtualThread)
+                .completeOnTimeout(REFUSED, LAST_WORDS.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     private int serve(DaemonSettings settings) {
         openLog(settings.folders().log());
         log().info("memory locked={}", LockedMemory.ask());
-        try (var daemon = Daemon.start(settings)) {
+        Threads.keepCarriers();
+        var understudy = new AtomicReference<Understudy>();
+        // Only the daemon that has the lock gets this far, and it has not touched the last guardian yet.
+        Daemon.GuardianStart guardians = (executor, script) -> {
+            understudy.set(Understudy.start(script, settings.folders().run()));
+            return Guardian.start(executor, script);
+        };
+        try (var daemon = Daemon.start(settings, guardians)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
             OrdinaryThreads.favour();
             HeapKeeper.start(daemon);
@@ -184,6 +201,7 @@ public final class Quorated {
             }
             log().info("quorated ends why=\"{}\"", why);
             if (!why.equals(NodeEffect.Exit.FOR_RESTART.why())) {
+                Objects.requireNonNull(understudy.get()).dismiss();
                 return 0;
             }
             mark.set();

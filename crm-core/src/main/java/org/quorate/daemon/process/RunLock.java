@@ -16,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A lock held while the daemon runs, so that two daemons never share a run folder. */
 public final class RunLock {
 
+    static final String NAME = "quorated.lock";
     /** How long a daemon that was just told to stop may take to exit. */
     private static final Duration ENDING = Duration.ofSeconds(5);
     private static final Duration LOOK = Duration.ofMillis(20);
@@ -34,7 +35,7 @@ public final class RunLock {
 
     /** Takes the lock until its channel is closed. Empty if another daemon keeps holding it. */
     public static Optional<FileLock> take(Path run) throws IOException {
-        var file = run.resolve("quorated.lock");
+        var file = run.resolve(NAME);
         // Whoever can read the file can lock it, and so keep every daemon from starting.
         var own = PosixFilePermissions.fromString("rw-------");
         var channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
