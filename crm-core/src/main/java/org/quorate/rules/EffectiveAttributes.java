@@ -114,9 +114,13 @@ public final class EffectiveAttributes {
         return Collections.unmodifiableSortedMap(result);
     }
 
-    /** The configured operation of that name and interval. */
+    /** The operation of that name and interval: a configured one, or one of the {@link DefaultMonitors}. */
     public Optional<Operation> operation(Primitive primitive, String key) {
-        return primitive.operations().stream().filter(o -> o.key().equals(key)).findFirst();
+        return primitive.operations().stream().filter(o -> o.key().equals(key)).findFirst()
+                .or(() -> key.endsWith("_0")
+                        ? Optional.empty()
+                        : DefaultMonitors.of(configuration, primitive).stream()
+                                .filter(o -> o.key().equals(key)).findFirst());
     }
 
     private SortedMap<String, String> attributesOf(Primitive primitive, String key) {
