@@ -121,7 +121,7 @@ public final class Loop implements AutoCloseable {
         if (!split.due().isEmpty()) {
             step(split.due());
         }
-        thread.wakeAt(Math.min(wakeAt, gathering.untilBootNanos()));
+        thread.wakeAt(Math.min(effects.afterStep(local), Math.min(wakeAt, gathering.untilBootNanos())));
     }
 
     /** Whether the node is ending its membership on request. Thread-safe. */
@@ -132,6 +132,11 @@ public final class Loop implements AutoCloseable {
     /** What this node knows of the resources that it serves without a majority. Thread-safe. */
     public SortedMap<ResourceId, ResourceOnNode> served() {
         return local.stopgap().map(Stopgap::known).orElseGet(TreeMap::new);
+    }
+
+    /** The same, and of the resources that it keeps. Thread-safe. */
+    public SortedMap<ResourceId, ResourceOnNode> servedOrKept() {
+        return local.stopgap().map(Stopgap::knownWithKept).orElseGet(TreeMap::new);
     }
 
     /** The loop's scheduling priority. Thread-safe. */

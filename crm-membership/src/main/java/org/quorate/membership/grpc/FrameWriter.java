@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.quorate.membership.priority.Threads;
 
 /**
  * Sends a connection's frames in order, within the peer's windows. Another thread writes, so a peer that does
@@ -102,7 +103,7 @@ final class FrameWriter {
         var to = out;
         if (to != null && !isWriting && queuedBytes > 0) {
             isWriting = true;
-            THREADS.execute(() -> write(to));
+            Threads.execute(THREADS, () -> write(to));
         }
     }
 

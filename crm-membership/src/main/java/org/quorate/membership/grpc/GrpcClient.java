@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.priority.Threads;
 
 /** Calls one peer over one connection, which it opens when needed. No method blocks. Thread-safe. */
 public final class GrpcClient implements AutoCloseable {
@@ -56,7 +57,8 @@ public final class GrpcClient implements AutoCloseable {
             var tcp = new Socket(Proxy.NO_PROXY);
             var connection = new Http2Connection(tcp);
             var calls = new OutgoingCalls(connection, tls.isPresent() ? "https" : "http");
-            Thread.ofPlatform().name("log-replies").daemon().start(() -> run(tcp, connection, calls));
+            Threads.start(Thread.ofPlatform().name("log-replies").daemon(),
+                    () -> run(tcp, connection, calls));
             current = calls;
         }
         return Optional.ofNullable(current);

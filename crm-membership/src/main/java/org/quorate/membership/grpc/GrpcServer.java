@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.quorate.membership.HostPort;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,7 +76,7 @@ public final class GrpcServer implements AutoCloseable {
                 makeRoom(Http2Connection::isGreeted, MOST_PEERS);
                 makeRoom(Predicate.not(Http2Connection::isGreeted), MOST_STRANGERS);
                 connections.add(accepted);
-                Thread.ofPlatform().name("log-requests").daemon().start(() -> serve(accepted));
+                Threads.start(Thread.ofPlatform().name("log-requests").daemon(), () -> serve(accepted));
             } catch (IOException e) {
                 LOG.debug("no connection accepted: {}", e.getMessage());
                 LockSupport.parkNanos(socket.isClosed() ? 0 : AFTER_FAILURE.toNanos());

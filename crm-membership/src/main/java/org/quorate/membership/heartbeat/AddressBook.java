@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,7 @@ public final class AddressBook {
         }
         var found = new CompletableFuture<InetAddress>();
         // Use a platform thread: the lookup cannot be interrupted and would block virtual threads.
-        Thread.ofPlatform().daemon().name("look-up").start(() -> {
+        Threads.start(Thread.ofPlatform().daemon().name("look-up"), () -> {
             try {
                 found.complete(lookup.address(host));
             } catch (UnknownHostException e) {

@@ -18,6 +18,7 @@ import org.quorate.membership.Leadership;
 import org.quorate.membership.Lineage;
 import org.quorate.membership.LocalReplica;
 import org.quorate.membership.LogStartFailed;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -237,9 +238,9 @@ final class ReplicaOpenings {
     }
 
     private void after(Duration pause, Runnable work) {
-        Thread.ofPlatform().name("replica").daemon()
-                .uncaughtExceptionHandler((_, e) -> listener.failed("the log cannot be opened again: " + e))
-                .start(() -> {
+        Threads.start(Thread.ofPlatform().name("replica").daemon()
+                .uncaughtExceptionHandler((_, e) -> listener.failed("the log cannot be opened again: " + e)),
+                () -> {
                     LockSupport.parkNanos(pause.toNanos());
                     work.run();
                 });
