@@ -112,6 +112,8 @@ final class RandomValues {
                     new Command.TurnOnGraces(instant()),
                     new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
                     new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
+                    new Command.StallsReported(node(), duration(), duration(), instant()),
+                    new Command.CalmReported(node(), incarnation(), duration(), instant()),
                     new Command.FreezeAnnounced(node(), incarnation(), duration(), instant()),
                     new Command.WitnessReported(node(), incarnation(),
                             new WitnessStanding(number(),
