@@ -18,6 +18,7 @@ import org.quorate.executor.linux.Posix;
 import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.linux.ProcessTable.Stat;
 import org.quorate.executor.tracking.OrphanAgents;
+import org.quorate.membership.priority.Threads;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
@@ -131,7 +132,7 @@ public final class Guardian implements AutoCloseable {
      */
     public void keep(Consumer<String> lost) {
         var _ = process.onExit().thenAcceptAsync(ended -> replace(ended, lost),
-                task -> Thread.ofPlatform().name("guardian").daemon().start(task));
+                task -> Threads.start(Thread.ofPlatform().name("guardian").daemon(), task));
     }
 
     private void replace(Process ended, Consumer<String> lost) {

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +37,7 @@ public final class DrbdEvents implements AutoCloseable {
      * @param lost receives DRBD's resource name, on a separate thread; must return quickly
      */
     public DrbdEvents(List<String> command, Consumer<String> lost) {
-        Thread.ofPlatform().name("drbd-events").daemon().start(() -> listen(command, lost));
+        Threads.start(Thread.ofPlatform().name("drbd-events").daemon(), () -> listen(command, lost));
     }
 
     private void listen(List<String> command, Consumer<String> lost) {

@@ -4,6 +4,7 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import org.quorate.membership.libc.LibcFunction;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +30,7 @@ public final class NetworkEvents implements AutoCloseable {
      * @param changed called on a separate thread, first when listening starts; must return quickly
      */
     public NetworkEvents(Runnable changed) {
-        Thread.ofPlatform().name("network-events").daemon().start(() -> listen(changed));
+        Threads.start(Thread.ofPlatform().name("network-events").daemon(), () -> listen(changed));
     }
 
     private void listen(Runnable changed) {

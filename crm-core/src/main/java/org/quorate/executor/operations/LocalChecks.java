@@ -14,6 +14,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AttributePublisher;
 import org.quorate.agent.ExitCode;
+import org.quorate.agent.Shortage;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.CheckState;
 import org.quorate.agent.check.CheckState.Verdict;
@@ -69,7 +70,7 @@ public final class LocalChecks implements Operations {
                 };
             };
         } catch (IOException e) {
-            return new AgentOutcome.Exited(ExitCode.ERROR, "cannot keep its state: " + e.getMessage(), "");
+            return new AgentOutcome.CouldNotRun("the check cannot be made: " + e.getMessage());
         }
     }
 
@@ -145,6 +146,9 @@ public final class LocalChecks implements Operations {
             case Subject.Interface(var name) -> link(name);
             default -> checkRunner.runAttempt(call.resource(), settings.subject(), timeout, run::isCancelled);
         };
+        if (before.isPresent() && finding instanceof Finding.Failed(var why) && Shortage.explains(why)) {
+            throw new IOException(why);
+        }
         var standing = before.map(known -> known.after(finding, settings))
                 .orElseGet(() -> CheckState.first(finding, settings));
         if (run.isCancelled()) {

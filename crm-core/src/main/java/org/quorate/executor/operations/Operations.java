@@ -22,7 +22,7 @@ public interface Operations {
     static Operations of(AgentLauncher launcher, RegisteredDevices devices, Unfencing unfencing,
             SystemdUnits units, LocalChecks checks) {
         Operations explained = new NativeAddresses(new ExplainedOperations(launcher), launcher.closings());
-        Operations agents = (call, run) -> switch (call.agent().standard()) {
+        Operations byKind = (call, run) -> switch (call.agent().standard()) {
             case "systemd", "service", "lsb", "heartbeat" -> launcher.files().isUnit(call.agent())
                     ? units.run(call, run::isCancelled)
                     : units.watchScript(call, () -> explained.run(call, run));
@@ -30,6 +30,7 @@ public interface Operations {
                     ? checks.run(call, run)
                     : explained.run(call, run);
         };
+        var agents = new RepeatedOperations(byKind);
         return (call, run) -> call.agent().standard().equals("stonith")
                 ? devices.run(call, run)
                 : unfencing.refusal(call, run)

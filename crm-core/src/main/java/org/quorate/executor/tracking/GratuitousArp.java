@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.quorate.executor.linux.NodeAddress;
 import org.quorate.executor.linux.Posix;
 import org.quorate.executor.linux.Sockets;
+import org.quorate.membership.priority.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +53,7 @@ public final class GratuitousArp {
 
     /** Announces in the background. */
     public void begin(NodeAddress address) {
-        Thread.ofPlatform().name("announce").daemon().start(() -> announce(address));
+        Threads.start(Thread.ofPlatform().name("announce").daemon(), () -> announce(address));
     }
 
     /** Takes a second. Stops if the address is removed, so as not to divert traffic from its next owner. */
