@@ -50,6 +50,7 @@ class ArticlesTrial {
             site.type(node.getKey(), "/bin/systemctl daemon-reload; /bin/systemctl cat AzureEndpoint");
         }
         site.importHaresources(lines("002", 139, 139).replace("VM1", "n1").strip());
+        site.declareWithoutData("AzureEndpoint");
         awaitEndpoint("n1");
 
         site.test.crm(site.test.node("n1"), "cluster", "stop");

@@ -103,6 +103,7 @@ class RecipesTrial {
     void aCloudEndpointFollowsAShutdownAndAPowerLoss() throws IOException {
         start(TwoMachines.NAMESPACES);
         site.importHaresources("n1 Endpoint");
+        site.declareWithoutData("Endpoint");
         awaitEndpoint("n1");
 
         site.shutDown("n1");

@@ -60,6 +60,11 @@ final class TwoMachines implements AutoCloseable {
                 write("ha.cf", "node n1 n2\nauto_failback on\n"), "--load");
     }
 
+    /** Types the command that the import prints for a script that it does not know. */
+    void declareWithoutData(String resource) throws IOException {
+        test.crm(test.node("n1"), "resource", "meta", resource, "set", "exclusivity", "at-least-one");
+    }
+
     private String write(String name, String text) throws IOException {
         var node = test.node("n1");
         Files.writeString(node.seenFromHere(node.disk().resolve(name)), text);
