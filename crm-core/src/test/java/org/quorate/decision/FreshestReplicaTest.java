@@ -24,13 +24,16 @@ class FreshestReplicaTest {
     private int keys;
 
     private void running(String dataLoss) {
-        story.configure(Story.primitive("a"),
-                Story.clone("c", "a", "promotable", "true", "isolation", "kill", "data-loss", dataLoss));
+        configure("data-loss=" + dataLoss);
+        positions(10, 10, 10);
+        assertThat(promotions()).containsExactly("n1");
+    }
+
+    private void configure(String meta) {
+        story.configure(Story.primitive("a")).crm("clone c a meta promotable=true isolation=kill " + meta);
         for (int node = 1; node <= 3; node++) {
             set("n" + node, "master-a", Integer.toString(100 / node));
         }
-        positions(10, 10, 10);
-        assertThat(promotions()).containsExactly("n1");
     }
 
     private void set(String node, String name, String value) {
@@ -70,6 +73,29 @@ class FreshestReplicaTest {
     }
 
     @Test
+    void byDefaultAKnownLossNeedsConsent() {
+        configure("");
+        positions(10, 10, 10);
+        promotions();
+        positions(20, 15, 18);
+        story.apply(Story.lost("n1", 1));
+        assertThat(promotions()).isEmpty();
+
+        var shown = obstacle().facts();
+        set("n3", shown.getOrDefault("attribute", ""), shown.getOrDefault("value", ""));
+        assertThat(promotions()).containsExactly("n3");
+    }
+
+    @Test
+    void byDefaultAnAgentWithoutPositionsFailsOver() {
+        configure("");
+        assertThat(promotions()).containsExactly("n1");
+        story.apply(Story.lost("n1", 1));
+
+        assertThat(promotions()).containsExactly("n2");
+    }
+
+    @Test
     void thePlanSaysWhatIsAtRisk() {
         running("allow");
         positions(20, 15, 18);
@@ -99,6 +125,7 @@ class FreshestReplicaTest {
         assertThat(promotions()).isEmpty();
 
         story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        set("n1", "master-a", "");
         assertThat(promotions()).isEmpty();
 
         set("n1", "master-a", "1");

@@ -31,6 +31,8 @@ final class Replicas {
     private final SortedMap<NodeName, DataPosition> positions = new TreeMap<>();
     /** A hash of all positions, so that consent to one loss does not cover another. */
     private final String fingerprint;
+    /** Most agents, such as DRBD's, report no positions. Their promotions must not wait for one. */
+    private final boolean arePositionsExpected;
 
     /**
      * The data that a node lacks.
@@ -42,8 +44,8 @@ final class Replicas {
     Replicas(Situation situation, ResourceView resource) {
         this.situation = situation;
         this.resource = resource;
-        dataLoss = situation.attributes().meta(resource.primitive()).getOrDefault("data-loss", "allow")
-                .toLowerCase(Locale.ROOT);
+        var meta = situation.attributes().meta(resource.primitive());
+        dataLoss = meta.getOrDefault("data-loss", "ask").toLowerCase(Locale.ROOT);
         var said = new StringBuilder();
         situation.state().nodes().forEach((node, status) -> {
             var text = status.attributes().getOrDefault(DataPosition.ATTRIBUTE + resource.id(), "");
@@ -53,6 +55,7 @@ final class Replicas {
             }
         });
         fingerprint = UUID.nameUUIDFromBytes(said.toString().getBytes(StandardCharsets.UTF_8)).toString();
+        arePositionsExpected = meta.containsKey("data-loss") || !positions.isEmpty();
     }
 
     boolean mayLoseData() {
@@ -81,7 +84,7 @@ final class Replicas {
     Optional<Gap> gap(NodeName node) {
         var unknown = Stream.concat(Stream.of(node), resource.history().activeNodes().stream())
                 .filter(one -> !positions.containsKey(one)).findFirst();
-        if (unknown.isPresent() && !mayLoseData()) {
+        if (unknown.isPresent() && arePositionsExpected && !mayLoseData()) {
             return Optional.of(gap(node, Long.MAX_VALUE, Map.of("unknown", unknown.get().value())));
         }
         var own = positions.getOrDefault(node, DataPosition.NOTHING);

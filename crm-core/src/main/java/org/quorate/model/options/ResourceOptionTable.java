@@ -71,7 +71,7 @@ final class ResourceOptionTable {
                     "What a silent node does after the grace with a resource that can be paused"),
             new Option("observer", List.of(), new Truth(), "false",
                     "Checks: on two nodes, one that misses its peer acts only while an observer answers"),
-            new Option("data-loss", List.of(), new Choice(List.of("allow", "ask", "refuse")), "allow",
+            new Option("data-loss", List.of(), new Choice(List.of("allow", "ask", "refuse")), "ask",
                     "Clones: whether to promote a node that lacks transactions another node has"),
             new Option("globally-unique", List.of(), new Truth(), "",
                     "Clones: whether the instances differ"),

@@ -94,12 +94,12 @@ class LostOwnersTest {
 
     @ParameterizedTest
     @CsvSource({"n1, true", "n2, false"})
-    void onlyANodeThatMayGetSomethingBackKeepsItsAttributes(String node, boolean isKept) {
-        story.started("n1", 1, "db").set(node, "master-db", "5");
+    void withoutAScoreOnlyANodeThatMayGetSomethingBackKeepsItsAttributes(String node, boolean isKept) {
+        story.started("n1", 1, "db").set(node, "ping", "5");
 
         story.apply(Story.joined(node, 2, Story.UPGRADED));
 
-        assertThat(story.node(node).attributes().containsKey("master-db")).isEqualTo(isKept);
+        assertThat(story.node(node).attributes().containsKey("ping")).isEqualTo(isKept);
     }
 
     @Test

@@ -5,7 +5,6 @@ import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.model.Configuration;
-import org.quorate.model.MetaAttributes;
 import org.quorate.model.ResourceId;
 import org.quorate.status.Troubles;
 
@@ -16,10 +15,8 @@ final class DataLossConsent {
 
     /** Does nothing unless a promotion of the clone is waiting. A script can consent only with --force. */
     static void ask(Session session, Configuration configuration, ResourceId clone) {
-        var asking = configuration.primitivesOf(clone).stream()
-                .filter(id -> MetaAttributes.unconditional(configuration, id, "data-loss").isPresent())
-                .map(ResourceId::value).toList();
-        if (asking.isEmpty() || session.shadow().isPresent()) {
+        var asking = configuration.primitivesOf(clone).stream().map(ResourceId::value).toList();
+        if (session.shadow().isPresent()) {
             return;
         }
         session.status().primitives().stream()
