@@ -100,6 +100,20 @@ class VerdictOfReturnsTest {
     }
 
     @Test
+    void aPromotedInstanceIsNotHealthyUntilItsMonitorHasRun() {
+        var story = Story.withGraces(2);
+        story.delete("db");
+        story.crm("primitive disk ocf:quorate:Stateful op monitor interval=10s role=Promoted",
+                "clone disks disk meta promotable=true clone-max=1")
+                .ran(Story.probe("n2", 1, "disk"), 7).ran(Story.probe("n1", 1, "disk"), 7)
+                .ran(Story.start("n1", 1, "disk"), 0).ran(Story.promote("n1", 1, "disk"), 0);
+        story.set("n1", "master-disk", "10");
+        control.now = Optional.of(Story.NOON);
+
+        assertThat(verdictOn(story).problems()).containsExactly("disk is degraded");
+    }
+
+    @Test
     void aMonitorThatReportsDegradedIsNoFailure() {
         var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
                 .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 190);

@@ -91,15 +91,19 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
     /**
      * Whether nothing vouches for the resource, because its monitor is wanted and has given no result. A busy
      * DC can be slow to order it. Meanwhile an action such as a start vouches for as long as that monitor
-     * would need to notice a failure. A probe does not: it follows a time without any monitor.
+     * would need to notice a failure. A probe does not: it follows a time without any monitor. Nor does
+     * the start or promotion of a replicating server: only its monitor tells whether the replicas have their
+     * copies.
      */
     private boolean lacksItsMonitor(ResourceId id, NodeName node) {
         var notice = decision.monitors().get(new DecisionView.Monitor(id, node));
+        boolean hasRoles = state.configuration().cloneOf(id).filter(Resource.Clone::isPromotable).isPresent();
         return notice != null && alone.isEmpty() && isActive(id, node)
                 && state.resource(id).on(node).operations().entrySet().stream()
                         .filter(last -> !last.getKey().equals("monitor_0"))
                         .allMatch(last -> last.getKey().endsWith("_0")
-                                && Duration.between(last.getValue().at(), at).compareTo(notice) > 0);
+                                && (hasRoles
+                                        || Duration.between(last.getValue().at(), at).compareTo(notice) > 0));
     }
 
     private Optional<String> warning(ResourceId id, String key, OpRecord last) {
