@@ -158,11 +158,11 @@ class VerdictOfReturnsTest {
     }
 
     @Test
-    void aResourceWithoutAMonitorIsHealthyOnItsProbe() {
+    void aResourceWhoseMonitorIsTurnedOffIsNotCalledHealthy() {
         var story = Story.withGraces(2)
                 .crm("primitive db ocf:quorate:Dummy op monitor interval=10s enabled=false")
                 .ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
 
-        assertThat(verdictOn(story).level()).isEqualTo(Level.OK);
+        assertThat(verdictOn(story).level()).isEqualTo(Level.DEGRADED);
     }
 }

@@ -22,6 +22,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.WitnessAgents;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Suggestion;
+import org.quorate.rules.DefaultMonitors;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Activity;
 import org.quorate.state.Attributes;
@@ -80,7 +81,12 @@ public record ClusterSnapshot(LocalView view, ClusterState state, DecisionView d
             state.resource(primitive).on(node).operations()
                     .forEach((key, last) -> warning(primitive, key, last)
                             .ifPresent(why -> found.add(new Warning(node, why))));
-            if (lacksItsMonitor(primitive, node)) {
+            if (state.configuration().primitive(primitive).filter(one -> DefaultMonitors.areTurnedOff(
+                    state.configuration(), one, place.role(),
+                    new EffectiveAttributes(state.configuration(), at)))
+                    .isPresent()) {
+                found.add(new Warning(node, "its monitor is turned off, so a failure would go unnoticed"));
+            } else if (lacksItsMonitor(primitive, node)) {
                 found.add(
                         new Warning(node, "its monitor has not run yet, so a failure would go unnoticed"));
             }
