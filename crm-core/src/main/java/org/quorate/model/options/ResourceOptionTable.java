@@ -62,9 +62,9 @@ final class ResourceOptionTable {
                     "at-most-one",
                     "at-most-one risks downtime to protect data; "
                             + "at-least-one risks running twice, as suits a stateless address"),
-            new Option("isolation", List.of(), new Choice(List.of("kill", "fence")), "kill",
+            new Option("isolation", List.of(), new Choice(List.of("kill", "fence", "watchdog")), "kill",
                     "How it is isolated on a lost node: by removing its processes and addresses, "
-                            + "or only by fencing"),
+                            + "or only by fencing; watchdog is fence on machines that are never paused"),
             new Option("grace", List.of(), new Time(Duration.ZERO, Duration.ofMinutes(10)), "5s",
                     "How long it is left alone on a silent node; 0 by default if killing ends it"),
             new Option("on-lease-loss", List.of(), new Choice(List.of("pause", "stop")), "pause",
