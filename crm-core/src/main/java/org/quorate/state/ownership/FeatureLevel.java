@@ -96,6 +96,9 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
+        if (FoundDetection.isInUse(state)) {
+            return EVIDENCE;
+        }
         if (of(state) >= ZONES && (needsZones(state.configuration())
                 || state.cib().access().tokens().values().stream()
                         .anyMatch(one -> one.until().isPresent()))) {

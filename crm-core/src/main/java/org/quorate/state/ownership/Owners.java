@@ -29,10 +29,11 @@ public final class Owners {
 
     private Owners() {}
 
-    /** The membership timings that follow from the option {@code failure-detection}. */
+    /** The membership timings that follow from {@code failure-detection}, or else from the found one. */
     public static Timings timings(Configuration configuration) {
         return configuration.property("failure-detection").flatMap(Durations::parse)
-                .map(Owners::withinLimits).map(Timings::from).orElse(Timings.DEFAULT);
+                .or(configuration::foundDetection).map(Owners::withinLimits).map(Timings::from)
+                .orElse(Timings.DEFAULT);
     }
 
     /** {@link Timings} throws outside these limits, and a log entry must never cause that. */
