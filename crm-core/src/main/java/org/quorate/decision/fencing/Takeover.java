@@ -163,6 +163,7 @@ public sealed interface Takeover {
 
     private static boolean isHarmless(Situation situation, ResourceView resource, PossibleOwner owner) {
         return !situation.options().fencing().keepsWithoutQuorum()
-                && owner.endsByItself(resource.primitive(), resource.options());
+                && owner.endsByItself(resource.primitive(), resource.options())
+                && !VirtualWatchdogs.needsDevice(situation.state(), resource.id(), owner, situation.now());
     }
 }

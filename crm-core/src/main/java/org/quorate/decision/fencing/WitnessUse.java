@@ -44,7 +44,7 @@ public final class WitnessUse {
                 _ -> true);
         return OptionCatalog.isOn(configuration, "fencing-enabled")
                 && devices.against(node).stream().anyMatch(devices::isWitness)
-                && !Witnesses.isExcused(state, node, now);
+                && !Witnesses.isExcused(state, node, now) && !VirtualWatchdogs.needsDevice(state, node, now);
     }
 
     /** For each member that runs resources, what keeps the witness from serving it fully. */

@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.Instances;
+import org.quorate.model.MetaAttributes;
 import org.quorate.model.OptionKind;
 import org.quorate.model.SealedValues;
 import org.quorate.model.WitnessAgents;
@@ -96,7 +97,7 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
-        if (FoundDetection.isInUse(state)) {
+        if (FoundDetection.isInUse(state) || (of(state) >= EVIDENCE && statesNoPause(state.configuration()))) {
             return EVIDENCE;
         }
         if (of(state) >= ZONES && (needsZones(state.configuration())
@@ -127,6 +128,9 @@ public final class FeatureLevel {
 
     /** The level that a configuration requires of every node. */
     public static int neededFor(Configuration configuration) {
+        if (statesNoPause(configuration)) {
+            return EVIDENCE;
+        }
         if (needsZones(configuration)) {
             return ZONES;
         }
@@ -134,6 +138,12 @@ public final class FeatureLevel {
             return WITNESS;
         }
         return hasPlugin(configuration) ? GLUE_PLUGINS : neededForResources(configuration);
+    }
+
+    /** An earlier release ignores {@code isolation=watchdog}, and may take such a resource for killable. */
+    private static boolean statesNoPause(Configuration configuration) {
+        return configuration.primitives().stream().anyMatch(one -> MetaAttributes
+                .unconditional(configuration, one.id(), "isolation").filter("watchdog"::equals).isPresent());
     }
 
     private static boolean needsZones(Configuration configuration) {
