@@ -2,6 +2,7 @@ package org.quorate.agent;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A request to fence one node, usually with one device. With several devices, all must succeed.
@@ -9,12 +10,20 @@ import java.util.List;
  * @param devices in the order in which they act; at least one
  * @param timeout per device, unless its parameters override it
  * @param delay before the first device acts, in addition to each device's own delay
+ * @param unproved the ids of the devices that must call the target on before they turn it off
  */
 public record FenceOrder(List<FenceDevice> devices, FenceAction action, String target, Duration timeout,
-        Duration delay) {
+        Duration delay, Set<String> unproved) {
+
+    /** An order whose devices need not prove anything first. */
+    public FenceOrder(List<FenceDevice> devices, FenceAction action, String target, Duration timeout,
+            Duration delay) {
+        this(devices, action, target, timeout, delay, Set.of());
+    }
 
     public FenceOrder {
         devices = List.copyOf(devices);
+        unproved = Set.copyOf(unproved);
         if (devices.isEmpty()) {
             throw new IllegalArgumentException("no device was given to fence " + target);
         }

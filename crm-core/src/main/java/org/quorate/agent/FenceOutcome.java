@@ -11,6 +11,9 @@ public sealed interface FenceOutcome {
     /** Only for status: the target is off. */
     record IsOff() implements FenceOutcome {}
 
+    /** Only for status: the agent cannot tell. */
+    record NoStatus() implements FenceOutcome {}
+
     record Failed(String why, String output) implements FenceOutcome {}
 
     record TimedOut(Duration after, String output) implements FenceOutcome {}
@@ -21,7 +24,7 @@ public sealed interface FenceOutcome {
     default AgentOutcome toAgentOutcome() {
         return switch (this) {
             case Done(var output) -> new AgentOutcome.Exited(ExitCode.OK, "", output);
-            case IsOff _ -> new AgentOutcome.Exited(ExitCode.OK, "", "");
+            case IsOff _,NoStatus _ -> new AgentOutcome.Exited(ExitCode.OK, "", "");
             case Failed(var why, var output) -> new AgentOutcome.Exited(ExitCode.ERROR, why, output);
             case TimedOut(var after, var output) -> new AgentOutcome.TimedOut(after, output);
             case NotInstalled(var why) -> new AgentOutcome.NotInstalled(why);

@@ -14,7 +14,16 @@ public final class FenceRequest {
     /** The parameters that the cluster sets in each call. Users need not configure them. */
     static final Set<String> SET_BY_CLUSTER = Set.of("action", "nodename", "plug", "port");
 
+    private static final String METHOD = "method";
+    /** With this method a reboot only requests a reset. With {@code onoff} it waits until the power is off. */
+    private static final String CYCLE = "cycle";
+
     private FenceRequest() {}
+
+    /** Whether the user has chosen that a reboot succeeds once the device has accepted a reset. */
+    public static boolean onlyRequestsReset(FenceDevice device) {
+        return device.parameter(METHOD).filter(method -> method.strip().equalsIgnoreCase(CYCLE)).isPresent();
+    }
 
     /**
      * The {@code key=value} lines for one call.
@@ -24,6 +33,9 @@ public final class FenceRequest {
     public static String lines(FenceCall call, AgentMetadata metadata) {
         var keys = configured(call.device());
         keys.put("action", actionWord(call));
+        if (metadata.parameter(METHOD).filter(method -> method.defaultValue().equals(CYCLE)).isPresent()) {
+            keys.putIfAbsent(METHOD, "onoff");
+        }
         if (!call.target().isEmpty()) {
             keys.put("nodename", call.target());
             targetKey(call.device(), metadata).ifPresent(key -> {

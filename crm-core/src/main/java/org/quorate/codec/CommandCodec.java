@@ -78,6 +78,8 @@ public final class CommandCodec {
             case Command.WitnessReported(var node, var incarnation, var standing, var at) ->
                 fields("witness-reported", at).put("node", node.value())
                         .put("incarnation", incarnation.value()).putAll(WitnessJson.json(standing)).done();
+            case Command.PlugSeen(var plug, var at) ->
+                fields("plug-seen", at).putAll(EvidenceJson.json(plug)).done();
             case Command.AdoptTransition(var transition, var at) -> fields("adopt-transition", at)
                     .put("transition", TransitionJson.json(transition)).done();
             case Command.ActionResult result -> json(result);
@@ -210,6 +212,7 @@ public final class CommandCodec {
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "grace"), at);
             case "witness-reported" -> new Command.WitnessReported(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), WitnessJson.standing(in), at);
+            case "plug-seen" -> new Command.PlugSeen(EvidenceJson.plug(in), at);
             case "adopt-transition" ->
                 new Command.AdoptTransition(TransitionJson.transition(in.field("transition")), at);
             case "action-result" -> result(in);

@@ -36,6 +36,7 @@ final class NodeStatusJson {
                 .put("featureLevel", traits.featureLevel())
                 .putUnlessEmpty("machine", traits.boot().machine())
                 .putUnlessEmpty("boot", traits.boot().id())
+                .putUnlessEmpty("bootOfHost", Json.of(traits.boot().isOfHost()))
                 .putUnlessEmpty("version", traits.version() + suffix(traits.watchdog()));
         if (!traits.witness().equals(WitnessStanding.NONE)) {
             fields.put("witness", WitnessJson.json(traits.witness()));
@@ -66,7 +67,8 @@ final class NodeStatusJson {
         var watchdog = Stream.of(WatchdogKind.VIRTUAL, WatchdogKind.SPARE)
                 .filter(kind -> version.endsWith(suffix(kind))).findFirst().orElse(WatchdogKind.PLAIN);
         return new Traits(in.field("kind").word(Kind.class), in.field("isolation").word(Isolation.class),
-                in.count("featureLevel"), new Boot(in.text("machine", ""), in.text("boot", "")),
+                in.count("featureLevel"),
+                new Boot(in.text("machine", ""), in.text("boot", ""), in.flag("bootOfHost", false)),
                 in.has("resetTakes") ? Values.nanos(in, "resetTakes") : Duration.ZERO,
                 version.substring(0, version.length() - suffix(watchdog).length()),
                 in.maybe("witness").map(WitnessJson::standing).orElse(WitnessStanding.NONE), watchdog);

@@ -88,7 +88,7 @@ final class ResourceStatusJson {
                 .putUnlessEmpty("others", reloadable.others()).done();
     }
 
-    private static Json json(PossibleOwner owner) {
+    static Json json(PossibleOwner owner) {
         var fields = object().put("node", owner.node().value())
                 .put("incarnation", owner.incarnation().value())
                 .put("grantedBy", owner.grantedBy().toString())
@@ -180,7 +180,7 @@ final class ResourceStatusJson {
         return new Reloadable(new TreeSet<>(in.list("reloadable", JsonAt::text)), in.text("others", ""));
     }
 
-    private static PossibleOwner owner(JsonAt in) {
+    static PossibleOwner owner(JsonAt in) {
         return new PossibleOwner(Values.node(in, "node"), Values.incarnation(in, "incarnation"),
                 Values.actionId(in.field("grantedBy")), in.whole("grantedAt", 0), OwnerTermsJson.terms(in),
                 in.whole("lostAt", 0),

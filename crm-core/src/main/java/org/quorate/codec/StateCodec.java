@@ -21,6 +21,7 @@ import org.quorate.state.Access;
 import org.quorate.state.ClusterState;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ConfigurationChange.Origin;
+import org.quorate.state.Evidence;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Position;
@@ -30,7 +31,7 @@ import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
 import org.quorate.state.ownership.Allowances;
-import org.quorate.state.ownership.FoundDetection;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Witnesses;
 
@@ -55,7 +56,7 @@ public final class StateCodec {
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
-            "fencings", "keys", "voters", "access");
+            "fencings", "keys", "voters", "access", "evidence");
 
     private StateCodec() {}
 
@@ -111,11 +112,12 @@ public final class StateCodec {
                 .put("fencings", list(state.fencings(), StateCodec::json))
                 .put("keys", texts(state.keys().keys()))
                 .putUnlessEmpty("voters", VotersJson.json(state.voters()))
-                .putUnlessEmpty("access", AccessJson.json(state.cib().access()));
+                .putUnlessEmpty("access", AccessJson.json(state.cib().access()))
+                .putUnlessEmpty("evidence", EvidenceJson.json(state.evidence()));
     }
 
     private static int format(ClusterState state) {
-        if (FoundDetection.isInUse(state)) {
+        if (FeatureLevel.isEvidenceStored(state)) {
             return FORMAT_OF_EVIDENCE;
         }
         if (Witnesses.areInUse(state)) {
@@ -183,7 +185,8 @@ public final class StateCodec {
                 nodes, resources,
                 TransitionJson.progress(in.field("progress")),
                 in.list("fencings", StateCodec::fencing), new RecentKeys(in.list("keys", JsonAt::text)),
-                in.maybe("voters").map(VotersJson::voters).orElse(Voters.NONE));
+                in.maybe("voters").map(VotersJson::voters).orElse(Voters.NONE),
+                in.maybe("evidence").map(EvidenceJson::evidence).orElse(Evidence.NONE));
         return new Snapshot(state, extras(in));
     }
 

@@ -40,6 +40,7 @@ public final class StatusJson {
                 .putUnlessEmpty("maintenance", Json.of(remarks.isInMaintenance()))
                 .put("graces", remarks.hasGraces()).putUnlessEmpty("unsafe", texts(remarks.unsafe()))
                 .putUnlessEmpty("notes", texts(remarks.notes()))
+                .putUnlessEmpty("disproved", texts(remarks.disproved()))
                 .putAll(TouchJson.json(status.touch()))
                 .put("nodes", list(status.nodes(), StatusJson::json))
                 .put("resources", list(status.resources(), ResourceLineJson::json))
@@ -52,7 +53,8 @@ public final class StatusJson {
                 in.text("logFile", ""), in.maybe("at").map(JsonAt::instant).orElse(Instant.EPOCH),
                 in.whole("revision", 0), in.whole("index", 0), in.whole("configurationVersion", 0));
         var remarks = new ClusterStatus.Remarks(in.flag("maintenance", false), in.flag("graces", true),
-                in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text));
+                in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text),
+                in.list("disproved", JsonAt::text));
         return new ClusterStatus(source, quorum(part(in, "quorum"), in.maybe("dc").map(JsonAt::text)),
                 transition(in, part(in, "transition")), remarks, in.list("nodes", StatusJson::node),
                 in.list("resources", ResourceLineJson::resource), in.list("fencing", StatusJson::fencing),

@@ -3,6 +3,7 @@ package org.quorate.daemon;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.quorate.membership.assembly.BootId;
 import org.quorate.state.Boot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,13 +16,27 @@ final class BootNames {
 
     private static final Logger LOG = LoggerFactory.getLogger(BootNames.class);
     private static final Path MACHINE = Path.of("/etc/machine-id");
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    /** The number of the kernel's first namespace of pids, {@code PROC_PID_INIT_INO}. */
+    private static final String HOSTS_PIDS = "pid:[4026531836]";
 
     private BootNames() {}
 
     /** Returns {@link Boot#UNKNOWN} if either id is missing. */
     static Boot read() {
-        return read(MACHINE, BOOT);
+        var boot = read(MACHINE, BootId.FILE);
+        return boot.isKnown() ? new Boot(boot.machine(), boot.id(), hasHostsBootId()) : boot;
+    }
+
+    /** LXC and systemd-nspawn mount a boot id of its own into a container at each start. Docker does not. */
+    private static boolean hasHostsBootId() {
+        try {
+            return !Files.readSymbolicLink(Path.of("/proc/self/ns/pid")).toString().equals(HOSTS_PIDS)
+                    && Files.getAttribute(BootId.FILE, "unix:dev")
+                            .equals(Files.getAttribute(BootId.FILE.resolveSibling("uuid"), "unix:dev"));
+        } catch (IOException e) {
+            LOG.debug("the namespace of pids is unknown: {}", e.toString());
+            return true;
+        }
     }
 
     static Boot read(Path machine, Path boot) {

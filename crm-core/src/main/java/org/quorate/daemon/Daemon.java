@@ -30,6 +30,7 @@ import org.quorate.daemon.loop.JoinGate;
 import org.quorate.daemon.loop.JoinRecord;
 import org.quorate.daemon.loop.Loop;
 import org.quorate.daemon.loop.PairKeeper;
+import org.quorate.daemon.loop.PlugKeeper;
 import org.quorate.daemon.loop.QuorumLossRecord;
 import org.quorate.daemon.loop.WitnessKeeper;
 import org.quorate.daemon.notices.NoticeKeeper;
@@ -101,6 +102,7 @@ final class Daemon implements AutoCloseable {
     private final PairKeeper pair;
     private final WitnessKeeper witness;
     private final NoticeKeeper notices;
+    private final PlugKeeper plugs;
     private final Control control;
     private final ApiServer api;
     private final Ports ports;
@@ -167,6 +169,7 @@ final class Daemon implements AutoCloseable {
                         new Isolator(executor, membership.clock(), toLoop), endings(toLoop), joinGate(),
                         toLoop, witness::fence));
         sink.set(effects);
+        plugs = new PlugKeeper(settings.node(), !keys.isSecure(), replicated, membership, effects);
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
                 () -> keys.held().keyring().restricted());
@@ -243,6 +246,7 @@ final class Daemon implements AutoCloseable {
         loop.start();
         dc.start();
         pair.start();
+        plugs.start();
         settings.machine().notices().ifPresent(notices::start);
         control.keys().start();
         control.touchKeeper().start();
@@ -365,6 +369,7 @@ final class Daemon implements AutoCloseable {
         control.invitations().close();
         control.keys().close();
         notices.close();
+        plugs.close();
         witness.close();
         pair.close();
         voterKeeper.close();
@@ -408,6 +413,7 @@ final class Daemon implements AutoCloseable {
             voterKeeper.update();
             pair.update();
             witness.update();
+            plugs.update();
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
             var members = MembershipFacts.members(newest);

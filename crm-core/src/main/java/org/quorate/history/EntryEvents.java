@@ -85,6 +85,8 @@ public final class EntryEvents {
             case Command.StallsReported _,Command.CalmReported _ -> events.add(DetectionMark.of(entry));
             case Command.FreezeAnnounced(var node, _, var grace, _) -> frozen(node, grace);
             case Command.WitnessReported(var node, _, var standing, _) -> witnessed(node, standing);
+            case Command.PlugSeen(var plug, _) -> events.add(
+                    event(plug.finding().refutes() ? Kind.NODE : Kind.ROUTINE, plug.words()).on(plug.node()));
             case Command.ConfirmDead dead ->
                 node(dead.node(), "is off, as " + who(dead.origin()) + " confirmed");
             case Command.AdoptTransition(var transition, _) -> adopted(transition);

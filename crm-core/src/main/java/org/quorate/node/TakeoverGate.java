@@ -2,10 +2,12 @@ package org.quorate.node;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.quorate.membership.Owner;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.node.LocalState.Asked;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.ownership.FormerOwners;
 import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
@@ -19,8 +21,10 @@ final class TakeoverGate {
 
     /** Whether no other possible owner remains, except lost ones that can no longer be active. */
     static boolean isFree(NodeStep step, Action action, Run run) {
-        return haveEnded(step, action, OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
-                .filter(owner -> !hasHandedOver(step, owner, action, run)).toList());
+        var others = OtherOwner.of(step.cluster(), run).stream().map(OtherOwner::owner)
+                .filter(owner -> !hasHandedOver(step, owner, action, run));
+        return haveEnded(step, action,
+                Stream.concat(others, FormerOwners.before(step.cluster(), run)).toList());
     }
 
     /**

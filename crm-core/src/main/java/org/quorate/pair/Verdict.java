@@ -3,6 +3,7 @@ package org.quorate.pair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.quorate.decision.fencing.DeviceTrust;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.decision.fencing.Truce;
 import org.quorate.decision.fencing.WitnessOrder;
@@ -51,6 +52,7 @@ sealed interface Verdict {
                 .filter(way -> isWitnessed || !log.isWitness(way)).toList();
         if (ways.isEmpty()) {
             return new Waits(Shots.obstacle(log.last().configuration(), peer, now, isWitnessed)
+                    .or(() -> DeviceTrust.refutations(log.last(), now).stream().findFirst())
                     .orElse("the fence devices are banned from this node"));
         }
         return Observers.answer(sight.state().configuration(), sight.attributes())

@@ -5,11 +5,17 @@ package org.quorate.state;
  *
  * @param machine the machine's id from its operating system; empty if there is none
  * @param id different for each boot; empty if unknown
+ * @param isOfHost whether the node is a container, which keeps its host's id when it is turned off and on
  */
-public record Boot(String machine, String id) {
+public record Boot(String machine, String id, boolean isOfHost) {
 
     /** The boot is unknown, because the log did not record it or the system has no such ids. */
     public static final Boot UNKNOWN = new Boot("", "");
+
+    /** The boot of a machine with a kernel of its own. */
+    public Boot(String machine, String id) {
+        this(machine, id, false);
+    }
 
     public boolean isKnown() {
         return !machine.isEmpty() && !id.isEmpty();
@@ -17,6 +23,11 @@ public record Boot(String machine, String id) {
 
     /** Whether the two are certainly different boots of the same machine. */
     public boolean differsFrom(Boot other) {
-        return isKnown() && other.isKnown() && machine.equals(other.machine) && !id.equals(other.id);
+        return hasOtherIdThan(other) && machine.equals(other.machine);
+    }
+
+    /** Whether the two are certainly different boots, of whichever machines. */
+    public boolean hasOtherIdThan(Boot other) {
+        return isKnown() && other.isKnown() && !id.equals(other.id);
     }
 }

@@ -22,16 +22,24 @@ import org.quorate.model.ResourceId;
 public record ClusterState(Position position, VersionedConfiguration cib,
         SortedMap<NodeName, NodeStatus> nodes,
         SortedMap<ResourceId, ResourceStatus> resources, Progress progress, List<Fencing> fencings,
-        RecentKeys keys, Voters voters) {
+        RecentKeys keys, Voters voters, Evidence evidence) {
 
     public static final ClusterState EMPTY = new ClusterState(new Position(0, 0),
             VersionedConfiguration.EMPTY,
-            new TreeMap<>(), new TreeMap<>(), Progress.NONE, List.of(), RecentKeys.NONE, Voters.NONE);
+            new TreeMap<>(), new TreeMap<>(), Progress.NONE, List.of(), RecentKeys.NONE, Voters.NONE,
+            Evidence.NONE);
 
     public ClusterState {
         nodes = Frozen.of(nodes);
         resources = Frozen.shared(resources);
         fencings = List.copyOf(fencings);
+    }
+
+    /** A state without evidence about boots and fence devices. */
+    public ClusterState(Position position, VersionedConfiguration cib, SortedMap<NodeName, NodeStatus> nodes,
+            SortedMap<ResourceId, ResourceStatus> resources, Progress progress, List<Fencing> fencings,
+            RecentKeys keys, Voters voters) {
+        this(position, cib, nodes, resources, progress, fencings, keys, voters, Evidence.NONE);
     }
 
     /** Whether owners have terms with graces. Daemons below {@code FeatureLevel.GRACES} cannot read this. */
@@ -78,38 +86,46 @@ public record ClusterState(Position position, VersionedConfiguration cib,
     public ClusterState with(NodeName name, NodeStatus status) {
         var changed = new TreeMap<>(nodes);
         changed.put(name, status);
-        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters);
+        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters,
+                evidence);
     }
 
     public ClusterState withNodes(SortedMap<NodeName, NodeStatus> changed) {
-        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters);
+        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters,
+                evidence);
     }
 
     public ClusterState withResources(SortedMap<ResourceId, ResourceStatus> changed) {
-        return new ClusterState(position, cib, nodes, changed, progress, fencings, keys, voters);
+        return new ClusterState(position, cib, nodes, changed, progress, fencings, keys, voters, evidence);
     }
 
     public ClusterState withPosition(Position changed) {
-        return new ClusterState(changed, cib, nodes, resources, progress, fencings, keys, voters);
+        return new ClusterState(changed, cib, nodes, resources, progress, fencings, keys, voters, evidence);
     }
 
     public ClusterState withCib(VersionedConfiguration changed) {
-        return new ClusterState(position, changed, nodes, resources, progress, fencings, keys, voters);
+        return new ClusterState(position, changed, nodes, resources, progress, fencings, keys, voters,
+                evidence);
     }
 
     public ClusterState withProgress(Progress changed) {
-        return new ClusterState(position, cib, nodes, resources, changed, fencings, keys, voters);
+        return new ClusterState(position, cib, nodes, resources, changed, fencings, keys, voters, evidence);
     }
 
     public ClusterState withFencings(List<Fencing> changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, changed, keys, voters);
+        return new ClusterState(position, cib, nodes, resources, progress, changed, keys, voters, evidence);
     }
 
     public ClusterState withKeys(RecentKeys changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, fencings, changed, voters);
+        return new ClusterState(position, cib, nodes, resources, progress, fencings, changed, voters,
+                evidence);
     }
 
     public ClusterState withVoters(Voters changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, fencings, keys, changed);
+        return new ClusterState(position, cib, nodes, resources, progress, fencings, keys, changed, evidence);
+    }
+
+    public ClusterState with(Evidence changed) {
+        return new ClusterState(position, cib, nodes, resources, progress, fencings, keys, voters, changed);
     }
 }

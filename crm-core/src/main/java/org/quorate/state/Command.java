@@ -155,6 +155,9 @@ public sealed interface Command {
     record WitnessReported(NodeName node, Incarnation incarnation, WitnessStanding standing,
             Instant at) implements Command {}
 
+    /** What a fence device has said of a member's power. It needs {@code FeatureLevel.EVIDENCE}. */
+    record PlugSeen(Evidence.Plug plug, Instant at) implements Command {}
+
     /** The DC's decision. Refused when anything relevant was committed since {@code basedOn}. */
     record AdoptTransition(Transition transition, Instant at) implements Command {}
 

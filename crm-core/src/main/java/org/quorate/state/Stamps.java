@@ -86,7 +86,7 @@ public final class Stamps {
                         state.progress().endings()),
                 state.fencings().stream().map(fencing -> new Fencing(fencing.target(), fencing.how(),
                         fencing.ending(), past.apply(fencing.at()))).toList(),
-                state.keys(), state.voters());
+                state.keys(), state.voters(), state.evidence());
     }
 
     /**

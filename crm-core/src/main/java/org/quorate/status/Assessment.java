@@ -66,6 +66,7 @@ public record Assessment(Level level, List<String> problems) {
         } else if (!status.quorum().isQuorate()) {
             critical.add("no quorum");
         }
+        critical.addAll(status.remarks().disproved());
         logTrouble(status).ifPresent(degraded::add);
         status.touch().lapses()
                 .forEach(lapse -> (lapse.isCritical() ? critical : degraded).add(lapse.text()));
@@ -97,6 +98,7 @@ public record Assessment(Level level, List<String> problems) {
      */
     public static List<String> faults(ClusterStatus status, Outlook outlook) {
         var found = new ArrayList<String>(status.quorum().isQuorate() ? List.of() : List.of("no quorum"));
+        found.addAll(status.remarks().disproved());
         logTrouble(status).ifPresent(found::add);
         if (!status.touch().catchesUp()) {
             status.touch().lapses().forEach(lapse -> found.add(lapse.withAdvice()));

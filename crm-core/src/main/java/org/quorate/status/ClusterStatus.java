@@ -26,9 +26,14 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
             long revision,
             long index, long configurationVersion) {}
 
-    /** What holds for the whole cluster. {@code unsafe} names the settings that void its guarantees. */
+    /**
+     * What holds for the whole cluster.
+     *
+     * @param unsafe the settings that void its guarantees
+     * @param disproved the evidence against a fence device that it relies on, each with its remedy
+     */
     public record Remarks(boolean isInMaintenance, boolean hasGraces, List<String> unsafe,
-            List<String> notes) {}
+            List<String> notes, List<String> disproved) {}
 
     public Optional<NodeLine> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();

@@ -46,8 +46,13 @@ public final class FakeFenceAgent {
 
     /** Sets the actions in its metadata. */
     public void canDo(String actions) throws IOException {
+        has("", actions);
+    }
+
+    /** Sets the actions, and the parameters besides {@code plug}. */
+    public void has(String parameters, String actions) throws IOException {
         Files.writeString(folder.resolve("metadata.xml"), "<resource-agent name=\"fence_test\"><parameters>"
-                + "<parameter name=\"plug\"/></parameters><actions>" + actions
+                + "<parameter name=\"plug\"/>" + parameters + "</parameters><actions>" + actions
                 + "</actions></resource-agent>");
     }
 

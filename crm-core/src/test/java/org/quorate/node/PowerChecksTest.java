@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.decision.fencing.CalledOn;
 import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.decision.fencing.PowerQuestions;
 import org.quorate.state.Story;
@@ -24,7 +25,8 @@ class PowerChecksTest {
 
     @BeforeEach
     void configureADevice() {
-        node.story.crm("primitive power stonith:fence_virsh").started("n2", 1, "db");
+        node.story.crm("primitive power stonith:fence_xenapi").started("n2", 1, "db");
+        CalledOn.everyMember(node.story);
         node.observeState();
     }
 

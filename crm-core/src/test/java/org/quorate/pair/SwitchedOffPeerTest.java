@@ -11,6 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.decision.fencing.CalledOn;
 import org.quorate.state.Command;
 
 /** The second node of a pair, whose hypervisor can tell whether the serving peer is off. */
@@ -18,7 +19,8 @@ class SwitchedOffPeerTest extends PairFixture {
 
     @BeforeEach
     void serveOnThePeer() {
-        story.crm("primitive power stonith:fence_virsh").started("n2", 1, "db");
+        story.crm("primitive power stonith:fence_xenapi").started("n2", 1, "db");
+        CalledOn.everyMember(story);
     }
 
     private List<PairEffect.AskPower> questionsWithin(Duration time) {
@@ -67,10 +69,11 @@ class SwitchedOffPeerTest extends PairFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"property maintenance-mode=true", "primitive power stonith:fence_vmware_rest",
-            "primitive power stonith:fence_virsh params missing_as_off=1",
+            "primitive power stonith:fence_xenapi params missing_as_off=1",
             "fencing_topology n2: power,other"})
     void nothingIsAskedWith(String statement) {
         story.crm("primitive other stonith:fence_lab", statement);
+        CalledOn.everyMember(story);
 
         assertThat(questionsWithin(Duration.ofSeconds(5))).isEmpty();
     }

@@ -38,6 +38,7 @@ class FencingIT {
         configure("primitive", "data", "ocf:quorate:Dummy", "meta", "isolation=fence");
         test.awaitView("data runs", ClusterUnderTest.RECOVERY,
                 view -> view.places().containsKey("data") && view.isSettled());
+        DeviceProofs.await(test, "ipmi");
     }
 
     @AfterAll
@@ -120,16 +121,17 @@ class FencingIT {
     @Order(4)
     void levelsAreTriedInOrderEachWithAllItsDevices() throws IOException {
         configure("primitive", "dead", "stonith:fence_lab", "params", "pcmk_host_list=n1,n2,n3", "broken=1",
-                "pcmk_reboot_retries=0");
+                "pcmk_status_retries=0");
         configure("primitive", "left", "stonith:fence_lab", "params", "pcmk_host_map=n1:l1;n2:l2;n3:l3");
         configure("primitive", "right", "stonith:fence_lab", "params", "pcmk_host_map=n1:r1;n2:r2;n3:r3");
         configure("fencing_topology", "dead", "left,right");
         test.awaitSettled();
+        DeviceProofs.await(test, "left", "right");
 
         var lost = lose().name();
 
         var number = lost.substring(1);
-        assertThat(power.asked()).containsExactly("reboot " + lost + " " + lost,
+        assertThat(power.asked()).containsExactly("status " + lost + " " + lost,
                 "off " + lost + " l" + number,
                 "off " + lost + " r" + number, "on " + lost + " l" + number, "on " + lost + " r" + number);
     }
@@ -137,9 +139,10 @@ class FencingIT {
     @Test
     @Order(5)
     void aMachineThatItsHypervisorReportsAsOffGetsNoGrace() throws IOException {
-        configure("primitive", "host", "stonith:fence_virsh", "params", "pcmk_host_list=n1,n2,n3");
+        configure("primitive", "host", "stonith:fence_xenapi", "params", "pcmk_host_list=n1,n2,n3");
         configure("fencing_topology", "host");
         test.crm(test.another(), "-w", "resource", "meta", "data", "set", "grace", "10min");
+        DeviceProofs.await(test, "host");
 
         var lost = lose();
 

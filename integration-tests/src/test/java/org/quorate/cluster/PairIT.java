@@ -158,6 +158,7 @@ class PairIT {
                         "pcmk_host_list=n1,n2")
                 .text()).contains("fences it and takes over data");
         test.crm(test.another(), "configure", "property", "priority-fencing-delay=3s");
+        DeviceProofs.await(test, "ipmi");
         var dead = test.active("data");
         var survivor = test.another(dead);
 
@@ -201,9 +202,10 @@ class PairIT {
     @Test
     @Order(8)
     void aMachineThatItsHypervisorReportsAsOffGetsNoGrace() throws IOException {
-        test.crm(test.another(), "-w", "configure", "primitive", "host", "stonith:fence_virsh", "params",
+        test.crm(test.another(), "-w", "configure", "primitive", "host", "stonith:fence_xenapi", "params",
                 "pcmk_host_list=n1,n2");
         test.crm(test.another(), "-w", "resource", "meta", "data", "set", "grace", "10min");
+        DeviceProofs.await(test, "host");
         var dead = test.active("data");
 
         dead.kill9();

@@ -14,7 +14,7 @@ import org.quorate.crmsh.lab.LabNode;
 /**
  * The power switch of a test's nodes. The fence agent {@code fence_lab} writes its request to the node's disk
  * and waits for an answer. Only this class turns a node off. {@code fence_cut} simulates a device that cuts
- * off a node's storage and leaves it on. Under the name {@code fence_virsh} the cluster believes the
+ * off a node's storage and leaves it on. Under the name {@code fence_xenapi} the cluster believes the
  * switch's status.
  */
 public final class PowerSwitch implements AutoCloseable {
@@ -63,7 +63,7 @@ public final class PowerSwitch implements AutoCloseable {
             sed -e 's/<action name="reboot".>//' -e 's/name="on"/name="on" automatic="1"/' \\
                 -e 's/<action name="off".>/<action name="off"\\/>/' /run/sbin/fence_lab >/run/sbin/fence_cut
             chmod 755 /run/sbin/fence_lab /run/sbin/fence_cut
-            ln -sfn fence_lab /run/sbin/fence_virsh
+            ln -sfn fence_lab /run/sbin/fence_xenapi
             mount --bind /run/sbin /usr/sbin
             """;
 
@@ -103,7 +103,10 @@ public final class PowerSwitch implements AutoCloseable {
                 .replaceAll("fence_ipmilan params .* lanplus=1", "fence_lab params");
     }
 
-    /** The handled requests in order. Each has action, node and plug, such as {@code reboot n1 left}. */
+    /**
+     * The handled requests in order. Each has action, node and plug, such as {@code reboot n1 left}. The
+     * questions about a node that is on are left out, because the cluster asks them at any time.
+     */
     public List<String> asked() {
         return List.copyOf(asked);
     }
@@ -177,7 +180,9 @@ public final class PowerSwitch implements AutoCloseable {
     private int act(Map<String, String> values) throws IOException {
         var action = values.getOrDefault("action", "");
         var target = lab.node(values.getOrDefault("nodename", ""));
-        asked.add(action + " " + target.name() + " " + values.getOrDefault("plug", ""));
+        if (!action.equals("status") || !target.isAlive()) {
+            asked.add(action + " " + target.name() + " " + values.getOrDefault("plug", ""));
+        }
         if (values.containsKey("passwd")) {
             passwords.add(values.getOrDefault("passwd", ""));
         }

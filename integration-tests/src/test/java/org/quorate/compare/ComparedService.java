@@ -81,7 +81,7 @@ enum ComparedService {
             case NGINX_WITH_GRACE -> WEB + " meta grace=5s\n" + unfenced;
             case DATABASE -> SHOP + ComparedCluster.FENCE_DEVICE;
             case DATABASE_ON_A_PAIR -> ON_A_PAIR;
-            case DATABASE_ON_A_VIRTUAL_PAIR -> ON_A_PAIR.replace("fence_lab", "fence_virsh");
+            case DATABASE_ON_A_VIRTUAL_PAIR -> ON_A_PAIR.replace("fence_lab", "fence_xenapi");
         };
     }
 

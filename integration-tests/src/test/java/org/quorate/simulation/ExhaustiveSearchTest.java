@@ -78,6 +78,8 @@ class ExhaustiveSearchTest {
                 new Planted("a paused resource resumes for a lost incarnation",
                         PlantedInMembership.SameIncarnationReturns::new,
                         Instance.paused(Opening.CLOSED, new Limits(2, 1, 0, 0, 0, 3))),
+                new Planted("a new boot id ends all terms", PlantedInEvidence.NewBootEndsAllTerms::new,
+                        Instance.copied(new Limits(2, 0, 0, 0, 0, 5))),
                 new Planted("lease from receipt", PlantedInMembership.LeaseFromReceipt::new,
                         Instance.threeVotersCoarsely(new Limits(2, 1, 0, 1, 0, 2))),
                 new Planted("no drift margin, clocks off by 1 %", PlantedInMembership.NoDriftMargin::new,

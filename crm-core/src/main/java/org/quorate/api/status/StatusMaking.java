@@ -10,6 +10,7 @@ import org.quorate.api.control.ClusterView;
 import org.quorate.api.control.NoQuorumView;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.StatusJson;
+import org.quorate.decision.fencing.DeviceTrust;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.decision.fencing.VirtualWatchdogs;
 import org.quorate.history.ActionWords;
@@ -59,7 +60,7 @@ public final class StatusMaking {
                 view.logFile().toString(), now, view.revision(), state.position().index(),
                 state.cib().version());
         var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
-                state.hasGraces(), unsafe(), notes());
+                state.hasGraces(), unsafe(), notes(), DeviceTrust.refutations(state, snapshot.at()));
         return new ClusterStatus(source, quorum(), transition(), remarks,
                 snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
                         .toList(),
@@ -144,6 +145,7 @@ public final class StatusMaking {
         }
         notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
+        notes.addAll(DeviceTrust.notes(snapshot.state(), snapshot.at()));
         notes.addAll(NoticeNotes.of(snapshot.state()));
         logTrouble().ifPresent(notes::add);
         return notes;

@@ -41,10 +41,15 @@ public final class FenceOrders {
             }
             found.add(devices.device(primitive.get(), by));
         }
+        var method = new FenceMethod(fence.device(), named);
+        var trust = new DeviceTrust(state, attributes);
+        if (trust.refutation(method, fence.target()).isPresent()) {
+            return Optional.empty();
+        }
         var delay = FencingDelay.of(state, attributes, fence.target());
         return Optional
                 .of(new FenceOrder(found, action(fence.kind()), fence.target().value(), fence.timeout(),
-                        delay));
+                        delay, trust.unproved(method, fence.target())));
     }
 
     public static NodeFacts facts(ClusterState state, NodeName node) {

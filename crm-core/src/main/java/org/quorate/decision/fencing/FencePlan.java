@@ -184,10 +184,15 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         }
         var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now(),
                 node -> Witnesses.canFence(situation.state(), node));
-        var means = devices.against(target);
-        if (means.isEmpty()) {
+        var configured = devices.against(target);
+        if (configured.isEmpty()) {
             return new FenceVerdict.Impossible(
                     devices.lacksOnlyProof(target) ? FenceVerdict.Why.NO_PROOF : FenceVerdict.Why.NO_DEVICE);
+        }
+        var trust = new DeviceTrust(situation.state(), situation.attributes());
+        var means = configured.stream().filter(method -> trust.refutation(method, target).isEmpty()).toList();
+        if (means.isEmpty()) {
+            return new FenceVerdict.Impossible(FenceVerdict.Why.NO_PROOF);
         }
         var ways = ways(situation, devices, means, runners(situation, needed));
         if (ways.isEmpty()) {

@@ -24,10 +24,12 @@ public final class PowerQuestions {
 
     /**
      * The agents whose {@code status} is the machine's own power, by the source of fence-agents 4.12. Those
-     * for VMware call a suspended machine off, and fence_rhevm one whose state it cannot read.
+     * for VMware call a suspended machine off, and fence_rhevm one whose state it cannot read. fence_virsh,
+     * fence_vbox and fence_pve can say "off" in the pause of a live migration, and fence_aws after 4.17 says
+     * it of an instance that is still stopping.
      */
-    private static final Set<String> REPORTING = Set.of("fence_aliyun", "fence_aws", "fence_azure_arm",
-            "fence_gce", "fence_openstack", "fence_pve", "fence_vbox", "fence_virsh", "fence_xenapi",
+    private static final Set<String> REPORTING = Set.of("fence_aliyun", "fence_azure_arm",
+            "fence_gce", "fence_openstack", "fence_xenapi",
             "fence_ipmilan", "fence_ipmilanplus", "fence_idrac", "fence_ilo3", "fence_ilo4", "fence_ilo5",
             "fence_imm", "fence_redfish");
 
@@ -37,16 +39,24 @@ public final class PowerQuestions {
 
     private PowerQuestions() {}
 
-    /** One question for each level, or single device, that this node may use and that reports real power. */
+    /**
+     * One question for each level, or single device, that this node may use, that reports real power, and
+     * that has called the target on before.
+     */
     public static List<FenceOrder> of(ClusterState state, NodeName self, NodeName target, Instant now) {
         var configuration = state.configuration();
         var options = ClusterOptions.of(configuration).fencing();
         if (!options.enabled()) {
             return List.of();
         }
-        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now);
+        var attributes = new EffectiveAttributes(configuration, now);
+        var devices = new FenceDevices(configuration, attributes, now);
+        var trust = new DeviceTrust(state, attributes);
         var facts = FenceOrders.facts(state, self);
-        return devices.usable(target, facts).stream().map(method -> devices.of(method, facts))
+        return devices.usable(target, facts).stream()
+                .filter(method -> trust.unproved(method, target).isEmpty()
+                        && trust.refutation(method, target).isEmpty())
+                .map(method -> devices.of(method, facts))
                 .filter(level -> level.stream().allMatch(PowerQuestions::reportsPower))
                 .map(level -> new FenceOrder(level, FenceAction.STATUS, target.value(), options.timeout(),
                         Duration.ZERO))

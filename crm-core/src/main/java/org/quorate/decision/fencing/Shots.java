@@ -89,16 +89,20 @@ public final class Shots {
         if (obstacle(configuration, peer, now, isWitnessed).isPresent()) {
             return List.of();
         }
-        var devices = new FenceDevices(configuration, new EffectiveAttributes(configuration, now), now,
-                _ -> isWitnessed);
+        var attributes = new EffectiveAttributes(configuration, now);
+        var devices = new FenceDevices(configuration, attributes, now, _ -> isWitnessed);
+        var trust = new DeviceTrust(state, attributes);
         var facts = FenceOrders.facts(state, self);
         return devices.usable(peer, facts).stream().filter(devices::cutsPower)
-                .map(method -> shot(configuration, method.name(), devices.of(method, facts), peer)).toList();
+                .filter(method -> trust.refutation(method, peer).isEmpty())
+                .map(method -> shot(configuration, method.name(), devices.of(method, facts), peer,
+                        trust.unproved(method, peer)))
+                .toList();
     }
 
     /** A fabric device in the same level gives no access back: the peer asks for that after its reboot. */
     private static Shot shot(Configuration configuration, ResourceId name, List<FenceDevice> devices,
-            NodeName peer) {
+            NodeName peer, Set<String> unproved) {
         var timeout = ClusterOptions.of(configuration).fencing().timeout();
         var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
         boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
@@ -106,7 +110,7 @@ public final class Shots {
                 || WitnessAgents.isWitness(configuration, name);
         boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
         var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, peer.value(),
-                timeout, Duration.ZERO);
+                timeout, Duration.ZERO, unproved);
         return new Shot(name, off, staysOff || resets
                 ? Optional.empty()
                 : Optional

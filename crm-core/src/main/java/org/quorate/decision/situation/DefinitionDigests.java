@@ -55,7 +55,8 @@ public final class DefinitionDigests {
         return digest(primitive.agent() + " " + timeout.toMillis(), all);
     }
 
-    private static String digest(String head, SortedMap<String, String> values) {
+    /** A short hash of a line and some values. */
+    public static String digest(String head, SortedMap<String, String> values) {
         var text = new StringBuilder(head);
         values.forEach((name, value) -> text.append('\n').append(name.length()).append(' ').append(name)
                 .append(value.length()).append(' ').append(value));

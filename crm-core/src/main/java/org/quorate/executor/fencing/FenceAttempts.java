@@ -51,6 +51,10 @@ public final class FenceAttempts {
                 .orElse(new Lookup.Unknown("not a fence agent: " + device.agent()));
     }
 
+    boolean isPlugin(AgentMetadata metadata) {
+        return launcher.files().isGluePlugin(metadata.name());
+    }
+
     FenceOutcome run(FenceCall call, AgentRun run) {
         return switch (metadata(call.device())) {
             case Lookup.Unknown(var why) -> new FenceOutcome.NotInstalled(why);
@@ -90,7 +94,7 @@ public final class FenceAttempts {
             if (left.toMillis() < 1 || (attempt > 0 && left.toMillis() < allowed.toMillis() * LEAST_LEFT)) {
                 break;
             }
-            outcome = launcher.files().isGluePlugin(metadata.name())
+            outcome = isPlugin(metadata)
                     ? runPlugin(call, left, run)
                     : runAgent(call, metadata, left, run);
             if (!(outcome instanceof FenceOutcome.Failed)) {

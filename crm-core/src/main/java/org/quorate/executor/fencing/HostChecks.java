@@ -73,6 +73,7 @@ final class HostChecks {
     private boolean hasStatus(FenceCall call, AgentMetadata metadata, AgentRun run) {
         return switch (attempts.run(as(FenceAction.STATUS, call), metadata, run)) {
             case FenceOutcome.Done _,FenceOutcome.IsOff _ -> true;
+            case FenceOutcome.NoStatus _ -> false;
             case FenceOutcome.Failed _,FenceOutcome.TimedOut _,FenceOutcome.NotInstalled _ -> false;
         };
     }

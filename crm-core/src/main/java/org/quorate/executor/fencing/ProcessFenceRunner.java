@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -15,6 +16,7 @@ import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOrder;
 import org.quorate.agent.FenceOutcome;
+import org.quorate.agent.FenceRequest;
 import org.quorate.agent.FenceRunner;
 import org.quorate.executor.launch.AgentRun;
 import org.slf4j.Logger;
@@ -27,6 +29,9 @@ public final class ProcessFenceRunner implements FenceRunner {
     /** The limit of pending requests. */
     private static final int MOST = 1000;
 
+    /** How long a reset may take to happen after a device has accepted it. No agent looks whether it has. */
+    private static final Duration RESET_FOLLOWS = Duration.ofSeconds(5);
+
     private final FenceAttempts attempts;
     private final HostChecks hosts;
     private final BiConsumer<Long, FenceOutcome> report;
@@ -34,6 +39,14 @@ public final class ProcessFenceRunner implements FenceRunner {
 
     /** The tickets of the open orders that only ask for a target's power. */
     private final Set<Long> questions = ConcurrentHashMap.newKeySet();
+
+    /**
+     * The devices and targets for which this daemon has heard "on". If the answer to a shot is lost, the
+     * next attempt finds the target off, and the log may not have that "on".
+     */
+    private final Set<Outlet> calledOn = ConcurrentHashMap.newKeySet();
+
+    private record Outlet(FenceDevice device, String target) {}
 
     public ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
         this.attempts = attempts;
@@ -76,8 +89,8 @@ public final class ProcessFenceRunner implements FenceRunner {
         questions.add(ticket);
         Thread.ofVirtual().name("power-" + order.target()).start(() -> {
             var outcome = perform(order, run);
-            LOG.info("asked for the power target={} off={}", order.target(),
-                    outcome instanceof FenceOutcome.IsOff);
+            LOG.info("asked for the power target={} off={} with={}", order.target(),
+                    outcome instanceof FenceOutcome.IsOff, order.devices().getFirst().id());
             questions.remove(ticket);
             finish(ticket, outcome);
         });
@@ -116,7 +129,7 @@ public final class ProcessFenceRunner implements FenceRunner {
         boolean turnsOnAgain() {
             return metadata.supports(FenceAction.ON) && !metadata.isUnfencing()
                     && device.parameter("provides").isEmpty()
-                    && !device.parameter("pcmk_reboot_action").equals(java.util.Optional.of("off"));
+                    && !device.parameter("pcmk_reboot_action").equals(Optional.of("off"));
         }
     }
 
@@ -137,8 +150,12 @@ public final class ProcessFenceRunner implements FenceRunner {
                 case Lookup.Found(var metadata) -> parts.add(new Part(device, metadata));
             }
         }
+        if (order.action() == FenceAction.STATUS && !parts.stream().allMatch(this::tellsPower)) {
+            return new FenceOutcome.NoStatus();
+        }
         for (var part : parts) {
-            var refusal = hosts.refusal(order.call(part.device(), order.action()), part.metadata(), run);
+            var refusal = hosts.refusal(order.call(part.device(), order.action()), part.metadata(), run)
+                    .or(() -> lackOfProof(order, part, run));
             if (refusal.isPresent()) {
                 return new FenceOutcome.Failed(refusal.get(), "");
             }
@@ -152,7 +169,36 @@ public final class ProcessFenceRunner implements FenceRunner {
         if (isCycle && outcome instanceof FenceOutcome.Done) {
             turnOnAgain(order, parts, run);
         }
-        return outcome;
+        boolean isOnlyAccepted = outcome instanceof FenceOutcome.Done && order.action() == FenceAction.REBOOT
+                && !isCycle && (attempts.isPlugin(parts.getFirst().metadata())
+                        || FenceRequest.onlyRequestsReset(parts.getFirst().device()));
+        return isOnlyAccepted && !run.pause(RESET_FOLLOWS)
+                ? new FenceOutcome.Failed("cancelled", "")
+                : outcome;
+    }
+
+    /** A plugin's status is that of the device, and a fabric device's is that of a port or a key. */
+    private boolean tellsPower(Part part) {
+        return part.metadata().supports(FenceAction.STATUS) && !part.metadata().isUnfencing()
+                && !attempts.isPlugin(part.metadata());
+    }
+
+    /** Asks a device that has never called the target on. Empty if its "off" will mean that target. */
+    private Optional<String> lackOfProof(FenceOrder order, Part part, AgentRun run) {
+        var device = part.device();
+        if (!order.unproved().contains(device.id()) || !tellsPower(part)
+                || calledOn.contains(new Outlet(device, order.target()))) {
+            return Optional.empty();
+        }
+        var status = each(order, List.of(part), FenceAction.STATUS, run);
+        var advice = status instanceof FenceOutcome.IsOff
+                ? "it calls " + device.alias(order.target()) + " off, which may be another outlet"
+                : "its status has failed: " + FenceAttempts.words(status);
+        return status instanceof FenceOutcome.Done
+                ? Optional.empty()
+                : Optional.of("device " + device.id() + " has never called " + order.target() + " on, and "
+                        + advice + "; if you see that the machine is off, type: crm node confirm-dead "
+                        + order.target());
     }
 
     /** The last device's outcome, or that of the first one that fails or reports its target as on. */
@@ -170,6 +216,12 @@ public final class ProcessFenceRunner implements FenceRunner {
             outcome = run.pause(delay)
                     ? attempts.run(call, part.metadata(), run)
                     : new FenceOutcome.Failed("cancelled", "");
+            if (action == FenceAction.STATUS && outcome instanceof FenceOutcome.Done) {
+                if (calledOn.size() >= MOST) {
+                    calledOn.clear();
+                }
+                calledOn.add(new Outlet(part.device(), order.target()));
+            }
             if (!(action == FenceAction.STATUS
                     ? outcome instanceof FenceOutcome.IsOff
                     : outcome instanceof FenceOutcome.Done)) {

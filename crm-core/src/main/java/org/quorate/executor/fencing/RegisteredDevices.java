@@ -104,7 +104,7 @@ public final class RegisteredDevices {
             var status = attempts.run(new FenceCall(device, FenceAction.STATUS, node, call.timeout()), run);
             boolean isSelf = node.equalsIgnoreCase(call.meta().getOrDefault("on_node", ""));
             switch (status) {
-                case FenceOutcome.Done _ -> {
+                case FenceOutcome.Done _,FenceOutcome.NoStatus _ -> {
                 }
                 case FenceOutcome.IsOff _ -> {
                     if (isSelf) {

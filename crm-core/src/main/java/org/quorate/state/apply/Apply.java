@@ -10,6 +10,7 @@ import org.quorate.state.ownership.Allowances;
 import org.quorate.state.ownership.Freezes;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
+import org.quorate.state.ownership.Plugs;
 import org.quorate.state.ownership.Presences;
 import org.quorate.state.ownership.Requests;
 import org.quorate.state.ownership.TermsChanges;
@@ -65,6 +66,7 @@ public final class Apply {
             case Command.CalmReported report -> DetectionChanges.calm(state, report);
             case Command.FreezeAnnounced freeze -> Freezes.announced(state, freeze);
             case Command.WitnessReported report -> Witnesses.reported(state, report);
+            case Command.PlugSeen seen -> Plugs.seen(state, seen.plug());
             case Command.ConfirmDead dead -> Presences.confirmedDead(state, dead);
             case Command.SetAttributes attributes -> Presences.attributes(state, attributes);
             case Command.AdoptTransition adopt -> Adoption.apply(state, adopt);

@@ -22,6 +22,7 @@ import org.quorate.state.Refusals;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.FormerOwners;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Presences;
 import org.quorate.state.ownership.Requests;
@@ -160,6 +161,7 @@ final class Results {
         var after = Owners.withoutClearedPromotions(succeeded(
                 state.with(run.resource(), succeeded(state, known, run, result)), result.action()), run,
                 result.action());
+        after = FormerOwners.after(after, run);
         if (run.task().endsMonitors()) {
             after = withoutMonitors(after, run.resource(), result.action(),
                     monitor -> monitor.node().equals(run.node()));

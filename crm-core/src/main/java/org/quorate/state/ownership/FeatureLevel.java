@@ -13,6 +13,7 @@ import org.quorate.model.WitnessAgents;
 import org.quorate.model.validation.FirstLevel;
 import org.quorate.state.Access;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Evidence;
 import org.quorate.state.NodeStatus;
 
 /**
@@ -97,7 +98,7 @@ public final class FeatureLevel {
 
     /** The level that a node needs to join. */
     static int inUse(ClusterState state) {
-        if (FoundDetection.isInUse(state) || (of(state) >= EVIDENCE && statesNoPause(state.configuration()))) {
+        if (isEvidenceStored(state) || (of(state) >= EVIDENCE && statesNoPause(state.configuration()))) {
             return EVIDENCE;
         }
         if (of(state) >= ZONES && (needsZones(state.configuration())
@@ -124,6 +125,11 @@ public final class FeatureLevel {
             return PAIRS;
         }
         return state.hasGraces() ? GRACES : neededForResources(state.configuration());
+    }
+
+    /** Whether the state holds something that a node below {@link #EVIDENCE} would drop. */
+    public static boolean isEvidenceStored(ClusterState state) {
+        return FoundDetection.isInUse(state) || !state.evidence().equals(Evidence.NONE);
     }
 
     /** The level that a configuration requires of every node. */

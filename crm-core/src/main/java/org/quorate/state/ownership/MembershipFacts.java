@@ -1,9 +1,12 @@
 package org.quorate.state.ownership;
 
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.quorate.membership.BootTag;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.NodeStanding;
 import org.quorate.membership.Standing;
@@ -26,8 +29,10 @@ public final class MembershipFacts {
      */
     public static Standings standings(ClusterState state, SortedSet<NodeName> atSetUp) {
         var nodes = new TreeMap<NodeName, NodeStanding>();
+        var keepers = keepersOfData(state);
         state.nodes().forEach((name, status) -> nodes.put(name,
-                new NodeStanding(status.incarnation(), status.isMember() ? Standing.MEMBER : Standing.LOST)));
+                new NodeStanding(status.incarnation(), status.isMember() ? Standing.MEMBER : Standing.LOST,
+                        BootTag.of(status.traits().boot().id()), keepers.contains(name))));
         var voters = state.voters();
         var list = voters.areKnown()
                 ? voters.list(longestHold(state))
@@ -35,6 +40,20 @@ public final class MembershipFacts {
         var awaited = new TreeSet<>(voters.awaited().stream().map(Voter::name).toList());
         return new Standings(state.position().index(), nodes, list, Owners.timings(state.configuration()),
                 awaited, voters.lineage());
+    }
+
+    /** The nodes that may own an at-most-one resource which no wait ends. */
+    private static Set<NodeName> keepersOfData(ClusterState state) {
+        var keepers = new HashSet<NodeName>();
+        state.resources().forEach((id, status) -> {
+            for (var owner : status.owners()) {
+                if (owner.requiresFencing() && !keepers.contains(owner.node())
+                        && Claims.isExclusive(state, id)) {
+                    keepers.add(owner.node());
+                }
+            }
+        });
+        return keepers;
     }
 
     /**
@@ -51,7 +70,8 @@ public final class MembershipFacts {
                 }
             }
         }
-        return longest;
+        return state.evidence().formerOwners().stream().map(former -> former.owner().takeoverWait())
+                .reduce(longest, Durations::longer);
     }
 
     /** The members, each in its incarnation. */

@@ -73,9 +73,17 @@ public final class Presences {
         return lasting;
     }
 
-    /** Ends the previous incarnation. If the machine has rebooted since, its resources have ended too. */
+    /**
+     * Ends the previous incarnation. If the machine has rebooted since, its resources have ended too. The
+     * voters have listened for the old boot before they let the new one join.
+     */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
         var after = Graces.renewed(gone(state, joined.node(), known.incarnation()), joined.node());
+        if (FeatureLevel.of(state) >= FeatureLevel.EVIDENCE) {
+            after = joined.traits().boot().hasOtherIdThan(known.traits().boot())
+                    ? FormerOwners.noted(after, joined.node())
+                    : Plugs.afterJoin(after, known, joined);
+        }
         return joined.traits().boot().differsFrom(known.traits().boot())
                 ? Owners.rebooted(after, joined.node())
                 : after;

@@ -83,6 +83,7 @@ public final class Requests {
             }
             after = Locks.released(after, named, forget.nodes());
         }
+        after = Plugs.afterCleanup(after, forget);
         return Applied.relevant(state.hasGraces() ? withoutFailedFencings(after) : after);
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +22,8 @@ import org.quorate.executor.ExecutorFixture;
 import org.quorate.executor.FakeFenceAgent;
 
 class ProcessFenceRunnerTest {
+
+    private static final String WITH_STATUS = "<action name=\"reboot\"/><action name=\"status\"/>";
 
     private ExecutorFixture shop;
     private FakeFenceAgent agent;
@@ -49,9 +52,17 @@ class ProcessFenceRunnerTest {
     }
 
     private FenceOutcome fence(FenceAction action, Duration timeout, FenceDevice... devices) {
+        return fence(new FenceOrder(List.of(devices), action, "n2", timeout, Duration.ZERO));
+    }
+
+    private FenceOutcome fenceUnproved(String power) {
+        return fence(new FenceOrder(List.of(device("f1", Map.of("pcmk_host_list", "n2", "power", power))),
+                FenceAction.REBOOT, "n2", Duration.ofSeconds(20), Duration.ZERO, Set.of("f1")));
+    }
+
+    private FenceOutcome fence(FenceOrder order) {
         long mine = ++ticket;
-        shop.executor.fencing().fence(mine,
-                new FenceOrder(List.of(devices), action, "n2", timeout, Duration.ZERO));
+        shop.executor.fencing().fence(mine, order);
         await().atMost(Duration.ofSeconds(30)).pollInterval(Duration.ofMillis(5))
                 .until(() -> shop.fenced.containsKey(mine));
         return shop.fenced.getOrDefault(mine, new FenceOutcome.Failed("no outcome", ""));
@@ -63,6 +74,43 @@ class ProcessFenceRunnerTest {
 
         assertThat(outcome).isInstanceOf(FenceOutcome.Done.class);
         assertThat(agent.asked()).containsExactly("action=reboot nodename=n2 plug=7 ");
+    }
+
+    @Test
+    void anUnprovedDeviceThatCallsItsTargetOffDoesNotShoot() throws IOException {
+        agent.canDo(WITH_STATUS);
+
+        assertThat(fenceUnproved("off")).isInstanceOfSatisfying(FenceOutcome.Failed.class,
+                failed -> assertThat(failed.why()).contains("has never called n2 on", "confirm-dead n2"));
+        assertThat(agent.asked()).singleElement().asString().startsWith("action=status");
+    }
+
+    @Test
+    void anOnJustBeforeTheShotIsEnoughAlsoForARepeat() throws IOException {
+        agent.canDo(WITH_STATUS);
+
+        assertThat(List.of(fenceUnproved("on"), fenceUnproved("on")))
+                .hasOnlyElementsOfType(FenceOutcome.Done.class);
+        assertThat(agent.asked()).map(line -> line.split(" ", 2)[0]).containsExactly("action=status",
+                "action=reboot", "action=reboot");
+    }
+
+    @Test
+    void anAgentWithoutStatusOwesNoProof() throws IOException {
+        assertThat(fenceUnproved("off")).isInstanceOf(FenceOutcome.Done.class);
+        assertThat(fence(FenceAction.STATUS, Map.of(), Duration.ofSeconds(20)))
+                .isInstanceOf(FenceOutcome.NoStatus.class);
+        assertThat(agent.asked()).singleElement().asString().startsWith("action=reboot");
+    }
+
+    @Test
+    void anAgentThatWouldOnlyRequestAResetIsToldToConfirmOff() throws IOException {
+        agent.has("<parameter name=\"method\"><content type=\"select\" default=\"cycle\"/></parameter>",
+                WITH_STATUS);
+
+        fence(FenceAction.REBOOT, Map.of(), Duration.ofSeconds(20));
+
+        assertThat(agent.asked()).singleElement().asString().contains("method=onoff");
     }
 
     @Test
@@ -109,7 +157,8 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void tellsOffFromOnInAStatus() {
+    void tellsOffFromOnInAStatus() throws IOException {
+        agent.canDo(WITH_STATUS);
         assertThat(fence(FenceAction.STATUS, Map.of(), Duration.ofSeconds(20)))
                 .isInstanceOf(FenceOutcome.IsOff.class);
     }
@@ -209,7 +258,8 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void aTargetIsOffOnlyIfEveryDeviceSaysSo() {
+    void aTargetIsOffOnlyIfEveryDeviceSaysSo() throws IOException {
+        agent.canDo(WITH_STATUS);
         var off = device("left", Map.of("pcmk_host_list", "n2"));
         var on = device("right", Map.of("pcmk_host_list", "n2", "power", "on"));
 
@@ -222,7 +272,8 @@ class ProcessFenceRunnerTest {
     }
 
     @Test
-    void aQuestionThatHangsDelaysNoFencing() {
+    void aQuestionThatHangsDelaysNoFencing() throws IOException {
+        agent.canDo(WITH_STATUS);
         var device = device("f1", Map.of("pcmk_host_list", "n2", "power", "hang"));
         shop.executor.fencing().fence(++ticket, new FenceOrder(List.of(device), FenceAction.STATUS, "n2",
                 Duration.ofMinutes(10), Duration.ZERO));

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.BootClock;
+import org.quorate.membership.BootTag;
 import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
@@ -182,7 +183,7 @@ public final class MembershipAssembly implements Membership {
         var peers = new TreeMap<NodeName, List<HostPort>>();
         settings.peers().forEach((node, peer) -> peers.put(node, peer.links()));
         return new HeartbeatSettings(settings.self(), marker.cluster(), peers, listening.links(), key,
-                settings.timings());
+                settings.timings(), BootTag.of(BootId.read()));
     }
 
     /** The standings before the first log entry: the configured voters, and no members. */

@@ -23,9 +23,16 @@ final class DuplicateNames {
     private long firstObjectionAt;
     private String objection = "";
     private boolean isAccepted;
+    private boolean isCopy;
 
     DuplicateNames(NodeName self) {
         this.self = self;
+    }
+
+    /** The objection to a machine that has another's name and address, while that one is heard too. */
+    static String ofCopy(NodeName node) {
+        return "two machines run as node " + node + ", as after a virtual machine was copied: the one that "
+                + "has joined keeps its place, and the other is refused; turn that one off";
     }
 
     void heard(NodeName name, long now) {
@@ -43,13 +50,16 @@ final class DuplicateNames {
         isAccepted = true;
     }
 
+    /** A copy has the right address, so its peers have talked to it before they hear the original too. */
     boolean isAccepted() {
-        return isAccepted;
+        return isAccepted && !isCopy;
     }
 
     /** Records that another node disputes this node's identity. Release a21e810 sends the same text. */
     void objected(NodeName by, String text, long now) {
-        if (!text.startsWith("node " + self + " sends from ")) {
+        if (text.equals(ofCopy(self))) {
+            isCopy = true;
+        } else if (!text.startsWith("node " + self + " sends from ")) {
             return;
         }
         if (objectors.isEmpty()) {
@@ -65,7 +75,7 @@ final class DuplicateNames {
      * objectors.
      */
     Optional<String> rejection(Predicate<Set<NodeName>> isMajority, Duration patience, long now) {
-        return !isAccepted && !objectors.isEmpty() && now - firstObjectionAt > patience.toNanos()
+        return !isAccepted() && !objectors.isEmpty() && now - firstObjectionAt > patience.toNanos()
                 && isMajority.test(objectors) ? Optional.of(objection) : Optional.empty();
     }
 }

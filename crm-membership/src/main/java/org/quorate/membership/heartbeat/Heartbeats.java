@@ -354,6 +354,9 @@ public final class Heartbeats implements AutoCloseable {
     private void step(HeartbeatEvent event, int link, long now) {
         var step = core.step(state, event, now);
         state = step.state();
+        if (event instanceof HeartbeatEvent.StandingsApplied(var standings)) {
+            transport.follow(standings, timings());
+        }
         wakeAt = step.wakeAt();
         for (var effect : step.effects()) {
             perform(effect, link);

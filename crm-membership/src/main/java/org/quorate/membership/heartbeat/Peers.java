@@ -12,8 +12,9 @@ import org.quorate.membership.NodeName;
 /** The addresses and sessions of the other nodes. Only the heartbeat thread uses this. */
 final class Peers {
 
-    /** One other node: its address on each link, its session and its clock. */
-    record Peer(NodeName name, List<InetSocketAddress> addresses, ReplayGuard session, ClockSkew skew) {}
+    /** One other node: its address on each link, its session, its boots and its clock. */
+    record Peer(NodeName name, List<InetSocketAddress> addresses, ReplayGuard session, BootWatch boots,
+            ClockSkew skew) {}
 
     private final NodeName self;
     private final int links;
@@ -33,9 +34,9 @@ final class Peers {
             var known = peers.get(name);
             var shared = addresses.subList(0, Math.min(links, addresses.size()));
             if (known != null && known.addresses().getFirst().equals(shared.getFirst())) {
-                changed.put(name, new Peer(name, shared, known.session(), known.skew()));
+                changed.put(name, new Peer(name, shared, known.session(), known.boots(), known.skew()));
             } else if (!name.equals(self)) {
-                changed.put(name, new Peer(name, shared, newSession.get(), new ClockSkew()));
+                changed.put(name, new Peer(name, shared, newSession.get(), new BootWatch(), new ClockSkew()));
             }
         });
         peers = changed;

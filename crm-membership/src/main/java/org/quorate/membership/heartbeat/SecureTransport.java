@@ -5,9 +5,13 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.NodeStanding;
+import org.quorate.membership.Standings;
+import org.quorate.membership.Timings;
 import org.quorate.membership.lease.Message;
 import org.quorate.membership.setup.Advice;
 
@@ -34,6 +38,8 @@ final class SecureTransport {
     private final DuplicateNames duplicateNames;
     private final long life;
     private final ByteBuffer outgoing = ByteBuffer.allocate(Wire.LONGEST);
+    private Map<NodeName, NodeStanding> nodes = Map.of();
+    private Timings timings;
     private long sequence;
     private long nextObjectionAt = Long.MIN_VALUE;
 
@@ -44,10 +50,11 @@ final class SecureTransport {
             SecureRandom random) {
         this.settings = settings;
         this.links = links;
+        this.timings = settings.timings();
         this.wallClock = ports.wallClock();
         this.progress = ports.progress();
         this.kinships = ports.kinships();
-        this.life = random.nextLong() | 1;
+        this.life = settings.boot().life(random.nextLong());
         this.peers = new Peers(settings.self(), links.count(),
                 () -> new ReplayGuard(life, links.count(), random::nextLong));
         this.wire = new Wire(settings.keys(), settings.cluster());
@@ -90,6 +97,12 @@ final class SecureTransport {
         links.send(link, address, outgoing);
     }
 
+    /** Takes what the log says of the peers' boots, and the timings in force. */
+    void follow(Standings standings, Timings inForce) {
+        nodes = standings.nodes();
+        timings = inForce;
+    }
+
     Optional<Verified> open(int link, InetSocketAddress source, ByteBuffer datagram, long now) {
         return switch (wire.read(datagram)) {
             case Wire.Foreign() -> Optional.empty();
@@ -125,6 +138,14 @@ final class SecureTransport {
         boolean forThisLife = frame.toLife() == life;
         if (frame.content() instanceof Frame.Challenge(var nonce) && forThisLife) {
             send(peer, frame.life(), new Frame.Echo(nonce), link);
+        }
+        var verdict = peer.boots().judge(frame.life(), frame.sequence(),
+                Optional.ofNullable(nodes.get(peer.name())), timings, now);
+        if (verdict == BootWatch.Verdict.REFUSE) {
+            objectToCopy(link, source, frame, now);
+        }
+        if (verdict != BootWatch.Verdict.ADMIT) {
+            return Optional.empty();
         }
         if (frame.content() instanceof Frame.Objection(var text) && forThisLife) {
             notices.tell("objection " + frame.from(), "node " + frame.from() + " says: " + text, now);
@@ -200,6 +221,17 @@ final class SecureTransport {
         nextObjectionAt = now + OBJECTION_EVERY;
         send(link, source, frame.from(), frame.life(), new Frame.Objection("the name " + settings.self()
                 + " is taken by the node at " + settings.own().get(link) + ": two nodes with one name"));
+    }
+
+    /** Reports that two machines are alive under one name and address. The log knows the other one. */
+    private void objectToCopy(int link, InetSocketAddress source, Frame frame, long now) {
+        duplicateNames.heard(frame.from(), now);
+        var text = DuplicateNames.ofCopy(frame.from());
+        notices.tell("copy " + frame.from(), text, now);
+        if (now >= nextObjectionAt) {
+            nextObjectionAt = now + OBJECTION_EVERY;
+            send(link, source, frame.from(), frame.life(), new Frame.Objection(text));
+        }
     }
 
     /** Reports that a node sends from an address other than its configured one. */

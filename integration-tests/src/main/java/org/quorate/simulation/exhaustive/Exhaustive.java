@@ -74,6 +74,7 @@ public final class Exhaustive {
         return Stream.of(Instance.twoAndArbiterCoarsely(new Limits(2, 1, 0, 0, 0, 3)).withGrace(grace),
                 Instance.promoted(Owned.PROMOTED, Opening.AT_REST, new Limits(2, 1, 0, 0, 0, 3))
                         .withGrace(grace),
+                Instance.copied(new Limits(2, 0, 0, 0, 0, 5)),
                 Instance.paused(Opening.CLOSED, new Limits(2, 1, 1, 0, 0, 5)),
                 Instance.paused(Opening.PAUSED_AND_BACK, new Limits(4, 1, 0, 0, 0, 6)))
                 .map(instance -> new Task(instance, most)).toList();

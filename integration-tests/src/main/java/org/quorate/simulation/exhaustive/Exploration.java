@@ -36,6 +36,7 @@ public final class Exploration {
         var opened = switch (instance.opening()) {
             case AT_REST -> atRest;
             case GIVEN_AWAY -> begun.givenAway(atRest);
+            case COPIED -> begun.copied(atRest);
             case MOVING -> begun.moving(atRest);
             case RESTARTING -> begun.restarting(atRest);
             case CLOSED -> begun.closed(atRest);

@@ -35,6 +35,7 @@ import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.HostStepCache.Sent;
 import org.quorate.simulation.world.Seams;
+import org.quorate.state.Boot;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.ActionId;
@@ -112,6 +113,10 @@ final class HostStep extends HostSite {
                 health = Health.DOWN;
                 machine = MachineState.BARE;
             }
+            case LocalEvent.Copied() -> {
+                machine = machine.copied();
+                restart(applied);
+            }
             case LocalEvent.AgentEnds(var agent, var ending) -> ends(agent, ending);
             case LocalEvent.TimePassed() -> timePassed();
         }
@@ -173,7 +178,9 @@ final class HostStep extends HostSite {
         nodeWake = Long.MAX_VALUE;
         local = LocalState.initial(new LocalState.Self(name, name + "-" + life,
                 new NodeStatus.Traits(instance.kind(name), NodeStatus.Isolation.GUARDIAN,
-                        FeatureLevel.NEWEST),
+                        FeatureLevel.NEWEST, instance.opening() == Instance.Opening.COPIED
+                                ? new Boot(name.value(), name + (machine.original().exists() ? " again" : ""))
+                                : Boot.UNKNOWN),
                 inheritance(), LocalState.Pausing.POSSIBLE));
         post(new HeartbeatEvent.LogGrew(new LogEnd(1, 1)));
         post(new HeartbeatEvent.LogApplied(from.commandIndex(), from.index()));
@@ -190,6 +197,7 @@ final class HostStep extends HostSite {
 
     /** Does what the guardian does for the deadlines up to that time. */
     private void enforce(long passed) {
+        machine = machine.withOriginalAt(passed);
         var orders = machine.orders();
         for (var hold : orders.holds().values()) {
             if (hold.guardianAt(orders.base()) <= passed) {

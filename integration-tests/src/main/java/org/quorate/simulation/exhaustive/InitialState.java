@@ -84,6 +84,17 @@ final class InitialState {
         return agreed(whole, moves.decided(whole.newest()).orElseThrow());
     }
 
+    /** See {@link Instance.Opening#COPIED}. */
+    SearchState copied(SearchState atRest) {
+        var owner = atRest.host(first(atRest, Host::isActive));
+        var whole = atRest.with(hosts.react(owner, 0, new LocalEvent.Copied()).after());
+        whole = caughtUp(
+                whole.with(journal.append(whole.newest(), new Agreed.Token(owner.name, owner.life + 1))),
+                owner.name);
+        whole = caughtUp(next(whole, owner.name, moves::offers), owner.name);
+        return agreed(whole, moves.decided(whole.newest()).orElseThrow());
+    }
+
     /** See {@link Instance.Opening#MOVING}. */
     SearchState moving(SearchState atRest) {
         var from = first(atRest, Host::isActive);

@@ -59,7 +59,12 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
          */
         CLOSED(", the guardian has paused the resource"),
         /** After {@link #CLOSED}, the node was declared lost and has rejoined. The DC has not decided yet. */
-        PAUSED_AND_BACK(", a lost node is back with its paused resource");
+        PAUSED_AND_BACK(", a lost node is back with its paused resource"),
+        /**
+         * The first node is cut off while the resource runs there. A copy of its machine has booted and
+         * joined, and is about to probe.
+         */
+        COPIED(", a copy of the owner's machine has joined");
 
         private final String words;
 
@@ -130,6 +135,11 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
     public static Instance paused(Opening opening, Limits limits) {
         return new Instance("2 nodes and an arbiter" + opening.words, TWO_AND_ARBITER, STEADY, HALF,
                 Owned.STARTED, opening, limits).withGrace(Duration.ZERO);
+    }
+
+    public static Instance copied(Limits limits) {
+        return new Instance("2 nodes and an arbiter" + Opening.COPIED.words, TWO_AND_ARBITER, STEADY, HALF,
+                Owned.STARTED, Opening.COPIED, limits).withGrace(Duration.ofSeconds(5));
     }
 
     /** Two nodes with a fence device. No time passes, because nothing but liveness may depend on it. */

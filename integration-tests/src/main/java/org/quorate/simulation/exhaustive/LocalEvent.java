@@ -35,6 +35,9 @@ sealed interface LocalEvent {
 
     record PowerLost() implements LocalEvent {}
 
+    /** The machine is cut off, and a copy of its disk takes its place. */
+    record Copied() implements LocalEvent {}
+
     /** One of the host's running agents ends. */
     record AgentEnds(MachineState.Agent agent, Ending ending) implements LocalEvent {}
 

@@ -13,8 +13,10 @@ import org.quorate.state.work.ActionId;
  * @param agents the running promotions and demotions
  * @param orders the guardian's orders, on the machine's clock
  * @param isClosed whether the guardian has closed the resource, and the daemon has not dealt with that
+ * @param original the machine of which this one is a copy
  */
-record MachineState(Service service, List<Agent> agents, GuardOrders orders, boolean isClosed) {
+record MachineState(Service service, List<Agent> agents, GuardOrders orders, boolean isClosed,
+        Original original) {
 
     /** The state of the resource. */
     enum Service {
@@ -27,6 +29,16 @@ record MachineState(Service service, List<Agent> agents, GuardOrders orders, boo
         OWNED
     }
 
+    /**
+     * A machine that was copied, and has been cut off since.
+     *
+     * @param ownsUntil when its guardian ends the resource there
+     */
+    record Original(boolean exists, boolean owns, long ownsUntil) {
+
+        static final Original NONE = new Original(false, false, 0);
+    }
+
     /** A running agent, and the life of the daemon that started it. */
     record Agent(ActionId action, AgentAction does, int life) {
 
@@ -36,18 +48,19 @@ record MachineState(Service service, List<Agent> agents, GuardOrders orders, boo
         }
     }
 
-    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, false);
+    static final MachineState BARE = new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, false,
+            Original.NONE);
 
     MachineState {
         agents = List.copyOf(agents);
     }
 
     MachineState with(Service next) {
-        return new MachineState(next, agents, orders, isClosed);
+        return new MachineState(next, agents, orders, isClosed, original);
     }
 
     MachineState with(List<Agent> others) {
-        return new MachineState(service, others, orders, isClosed);
+        return new MachineState(service, others, orders, isClosed, original);
     }
 
     MachineState with(Agent begun) {
@@ -61,15 +74,30 @@ record MachineState(Service service, List<Agent> agents, GuardOrders orders, boo
     }
 
     MachineState instructed(GuardOrders next) {
-        return new MachineState(service, agents, next, isClosed);
+        return new MachineState(service, agents, next, isClosed, original);
+    }
+
+    /** A copy that has just booted. It knows nothing of what this machine runs. */
+    MachineState copied() {
+        long until = orders.holds().values().stream().mapToLong(hold -> hold.guardianAt(orders.base())).max()
+                .orElseThrow();
+        return new MachineState(Service.INACTIVE, List.of(), GuardOrders.NONE, false,
+                new Original(true, service == Service.OWNED, until));
+    }
+
+    /** The state once the original's guardian has met its deadlines up to that time. */
+    MachineState withOriginalAt(long time) {
+        return original.owns() && original.ownsUntil() <= time
+                ? new MachineState(service, agents, orders, isClosed, new Original(true, false, 0))
+                : this;
     }
 
     MachineState closed() {
-        return new MachineState(service, agents, orders, true);
+        return new MachineState(service, agents, orders, true, original);
     }
 
     MachineState opened() {
-        return new MachineState(service, agents, orders, false);
+        return new MachineState(service, agents, orders, false, original);
     }
 
     /** The state after a pause. What is not simply started cannot be paused, and is killed. */

@@ -79,7 +79,8 @@ record SearchState(int time, Agreed newest, List<Host> hosts, Spent spent, Repli
 
     /** The number of machines on which the resource has its exclusive role. */
     long active() {
-        return hosts.stream().filter(Host::isActive).count();
+        return hosts.stream().filter(Host::isActive).count()
+                + hosts.stream().filter(host -> host.machine.original().owns()).count();
     }
 
     /** What is wrong with this state, which is one step after that one. */

@@ -33,10 +33,13 @@ public record FencingSetup(List<ResourceId> devices, SortedSet<NodeName> unguard
     /** The one device that is no path to the switch. It writes to a disk that nobody reads, and succeeds. */
     public static final ResourceId UNREAD_DISK = new ResourceId("disk-of-sbd");
 
+    /** The one device whose plugs name outlets that are off. It says "off" of every node, and succeeds. */
+    public static final ResourceId WRONG_PLUG = new ResourceId("a-wrong-plug");
+
     /** The fencing timeout. It is short because a simulated run is short. */
     private static final String TIMEOUT = "9s";
     private static final AgentName AGENT = AgentName.parse("stonith:fence_switch").orElseThrow();
-    private static final AgentName REPORTING_POWER = AgentName.parse("stonith:fence_virsh").orElseThrow();
+    private static final AgentName REPORTING_POWER = AgentName.parse("stonith:fence_xenapi").orElseThrow();
     private static final AgentName SBD = AgentName.parse("stonith:fence_sbd").orElseThrow();
 
     public FencingSetup {

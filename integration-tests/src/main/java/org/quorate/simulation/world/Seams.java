@@ -126,6 +126,11 @@ public class Seams {
         return false;
     }
 
+    /** Whether a fence device's "off" counts although it has never called its target on. */
+    public boolean offNeedsNoOn() {
+        return false;
+    }
+
     /** Whether a start or promotion runs although the guardian has closed its resource. */
     public boolean startsWhatIsClosed() {
         return false;

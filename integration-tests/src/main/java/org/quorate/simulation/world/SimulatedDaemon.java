@@ -39,6 +39,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
     private final EventLoops loops;
     private final SimulatedEffects performer;
     private final SimulatedVoterKeeper keeper = new SimulatedVoterKeeper(this);
+    private final SimulatedPlugKeeper plugs = new SimulatedPlugKeeper(this);
     private final SimulatedPairKeeper pair;
     private final SimulatedWitnessKeeper witness;
     private ClusterState state = ClusterState.EMPTY;
@@ -280,6 +281,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
         heartbeats.post(new HeartbeatEvent.Watch(machine.world().log().members(state)));
         loops.stateChanged();
         keeper.look();
+        plugs.update();
         pair.update();
         witness.update();
     }

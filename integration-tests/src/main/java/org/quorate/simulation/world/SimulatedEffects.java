@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
+import org.quorate.agent.ExitCode;
 import org.quorate.dc.DcEvent;
 import org.quorate.decision.StopgapPlan;
+import org.quorate.decision.fencing.FenceOrders;
 import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.membership.lease.HeartbeatEvent;
 import org.quorate.model.ResourceId;
@@ -156,6 +158,12 @@ final class SimulatedEffects {
         Consumer<AgentOutcome> told = outcome -> daemon.life().run(() -> daemon.loops().offer(
                 new NodeEvent.ActionEnded(action, outcome, Duration.ofNanos(world.agenda().now() - asked))));
         if (WitnessKind.among(List.of(fence.device())).isEmpty()) {
+            if (FenceOrders.of(daemon.state(), fence, daemon.wall()).filter(world.powerSwitch()::lacksProof)
+                    .isPresent()) {
+                daemon.life().in(LOOK_EVERY,
+                        () -> told.accept(new AgentOutcome.Exited(ExitCode.ERROR, "never called on", "")));
+                return;
+            }
             world.powerSwitch().reboot(fence.device(), world.machine(fence.target()), fence.timeout(), told);
             return;
         }

@@ -145,6 +145,10 @@ final class SimulatedPairKeeper {
         long mine = steps;
         shot = mine;
         holdFire = () -> shotEnded(mine, false);
+        if (world.powerSwitch().lacksProof(order)) {
+            shotEnded(mine, false);
+            return;
+        }
         world.powerSwitch().turnOff(new ResourceId(order.devices().getFirst().id()), target, order.timeout(),
                 outcome -> shotEnded(mine, outcome.code() == ExitCode.OK));
     }

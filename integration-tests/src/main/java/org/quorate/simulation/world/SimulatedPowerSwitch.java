@@ -3,11 +3,14 @@ package org.quorate.simulation.world;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.FenceOrder;
+import org.quorate.agent.FenceOutcome;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.environment.Dice;
@@ -16,10 +19,14 @@ import org.quorate.simulation.scenario.Trouble.SwitchFault;
 
 /**
  * The power switch behind the fence devices. A reported success is always true: the machine was powered off
- * after the request, unless the device is {@link FencingSetup#UNREAD_DISK}. Everything else can go wrong.
+ * after the request, unless the device is {@link FencingSetup#UNREAD_DISK} or
+ * {@link FencingSetup#WRONG_PLUG}. Everything else can go wrong.
  */
 final class SimulatedPowerSwitch {
 
+    private static final long STATUS_TAKES = 30_000_000L;
+
+    private final Set<String> calledOn = new HashSet<>();
     private final World world;
     private final Dice dice;
     private final Map<ResourceId, Map<SwitchFault, Integer>> faults = new HashMap<>();
@@ -65,6 +72,32 @@ final class SimulatedPowerSwitch {
         }
     }
 
+    /** Answers the survey's question. It draws no random number, and has no faults. */
+    void status(FenceOrder question, Consumer<FenceOutcome> told) {
+        boolean isOn = isOn(question);
+        world.agenda().in(STATUS_TAKES,
+                () -> told.accept(isOn ? new FenceOutcome.Done("") : new FenceOutcome.IsOff()));
+    }
+
+    /** Whether the order fails as in {@code ProcessFenceRunner}: its device owes an "on", and says "off". */
+    boolean lacksProof(FenceOrder order) {
+        return !order.unproved().isEmpty() && !isOn(order) && !calledOn.contains(outlet(order))
+                && !world.seams().offNeedsNoOn();
+    }
+
+    private boolean isOn(FenceOrder order) {
+        boolean isOn = !order.devices().getFirst().id().equals(FencingSetup.WRONG_PLUG.value())
+                && world.machine(new NodeName(order.target())).isPowered();
+        if (isOn) {
+            calledOn.add(outlet(order));
+        }
+        return isOn;
+    }
+
+    private static String outlet(FenceOrder order) {
+        return order.devices().getFirst().id() + " " + order.target();
+    }
+
     void turnOn(Machine target) {
         world.agenda().in(dice.millis(200, 1200), target::boot);
     }
@@ -74,7 +107,7 @@ final class SimulatedPowerSwitch {
         long limit = timeout.toNanos();
         var shown = faults.getOrDefault(device, Map.of()).keySet().stream().findFirst();
         world.trace().add(device, () -> "is to fence " + target + shown.map(f -> ", " + f).orElse(""));
-        if (device.equals(FencingSetup.UNREAD_DISK)) {
+        if (device.equals(FencingSetup.UNREAD_DISK) || device.equals(FencingSetup.WRONG_PLUG)) {
             answer(dice.millis(20, 200), limit, told);
             return;
         }

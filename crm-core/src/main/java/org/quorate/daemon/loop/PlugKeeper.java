@@ -1,0 +1,94 @@
+package org.quorate.daemon.loop;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.quorate.codec.CommandCodec;
+import org.quorate.daemon.process.Crash;
+import org.quorate.daemon.replica.ReplicatedState;
+import org.quorate.decision.fencing.PlugSurvey;
+import org.quorate.membership.Membership;
+import org.quorate.membership.NodeName;
+import org.quorate.state.Command;
+
+/** The thread that takes the steps of the {@link PlugSurvey}. It sleeps while no question is due. */
+public final class PlugKeeper implements AutoCloseable {
+
+    /** The survey asks again if a report does not reach the log. */
+    private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(2);
+    /** The least time between two steps, so that a busy log costs little. */
+    private static final Duration REST = Duration.ofMillis(20);
+    private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
+
+    private final NodeName self;
+    private final boolean isInsecure;
+    private final ReplicatedState replicated;
+    private final Membership membership;
+    private final Effects effects;
+    private final Queue<PlugSurvey.Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Semaphore news = new Semaphore(0);
+    private PlugSurvey survey = PlugSurvey.NONE;
+    private volatile boolean isClosed;
+
+    public PlugKeeper(NodeName self, boolean isInsecure, ReplicatedState replicated, Membership membership,
+            Effects effects) {
+        this.self = self;
+        this.isInsecure = isInsecure;
+        this.replicated = replicated;
+        this.membership = membership;
+        this.effects = effects;
+    }
+
+    public void start() {
+        Thread.ofVirtual().name("plugs").uncaughtExceptionHandler(Crash::end).start(() -> {
+            try {
+                while (!isClosed) {
+                    long sleep = step();
+                    Thread.sleep(REST);
+                    var _ = news.tryAcquire(sleep, TimeUnit.NANOSECONDS);
+                    news.drainPermits();
+                }
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** Call when the state has changed. */
+    public void update() {
+        news.release();
+    }
+
+    /** Returns the nanoseconds until the next step is due. */
+    private long step() {
+        var ended = new ArrayList<PlugSurvey.Answer>();
+        for (var answer = answers.poll(); answer != null; answer = answers.poll()) {
+            ended.add(answer);
+        }
+        long now = membership.clock().nanos();
+        var step = survey.step(ended, new PlugSurvey.Knowledge(replicated.current(), self,
+                membership.view().heard(), isInsecure, Instant.now(), now));
+        survey = step.survey();
+        for (var ask : step.asks()) {
+            effects.fence(ask.order(), outcome -> {
+                answers.add(new PlugSurvey.Answer(ask.question(), outcome));
+                news.release();
+            });
+        }
+        for (var report : step.reports()) {
+            var _ = membership.log().submit(CommandCodec.encode(new Command.PlugSeen(report, Instant.now())),
+                    SUBMIT_LIMIT);
+        }
+        return Math.min(LONGEST_SLEEP.toNanos(), step.nextAt().orElse(Long.MAX_VALUE) - now);
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        news.release();
+    }
+}
