@@ -65,12 +65,23 @@ public final class Presences {
         var known = state.nodes().get(joined.node());
         if (known != null && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES) {
             lasting.putAll(known.attributes());
-            boolean comesBack = state.hasGraces() && Owners.has(state, joined.node())
+            boolean comesBack = ((state.hasGraces() && Owners.has(state, joined.node()))
+                    || mayRunAReplica(state, known))
                     && !joined.traits().boot().differsFrom(known.traits().boot());
             lasting.keySet().removeIf(
                     name -> comesBack ? name.equals("terminate") : !name.startsWith(DataPosition.ATTRIBUTE));
         }
         return lasting;
+    }
+
+    /**
+     * An unpromoted instance owns nothing, and runs on while its node is silent. Many agents set its score
+     * only when it starts, so without the old one it could never be promoted.
+     */
+    private static boolean mayRunAReplica(ClusterState state, NodeStatus known) {
+        return FeatureLevel.of(state) >= FeatureLevel.EVIDENCE
+                && (known.isMember() || known.presence() == Presence.LOST)
+                && known.attributes().keySet().stream().anyMatch(name -> name.startsWith("master-"));
     }
 
     /**
