@@ -309,7 +309,10 @@ final class HostStep extends HostSite {
                 machine = machine.killed(instance.owned()).opened();
                 offer(new NodeEvent.Isolated(resource, "killed"));
             }
-            case NodeEffect.AskPower _,NodeEffect.Decide _,NodeEffect.Announce _ ->
+            case NodeEffect.Decide _ -> {
+                // No service crashes here, so a pair's stopgap has nothing to restart.
+            }
+            case NodeEffect.AskPower _,NodeEffect.Announce _ ->
                 throw new IllegalStateException("no resource is at-least-one here: " + effect);
             case NodeEffect.Examine(var basedOn, var _) -> offer(new NodeEvent.Examined(basedOn, Set.of()));
             case NodeEffect.Exit _ -> health = Health.DOWN;
