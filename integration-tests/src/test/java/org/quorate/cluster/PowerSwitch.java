@@ -19,6 +19,9 @@ import org.quorate.crmsh.lab.LabNode;
  */
 public final class PowerSwitch implements AutoCloseable {
 
+    /** The plug of an outlet that has no machine. It is off, and takes every command. */
+    public static final String EMPTY_OUTLET = "empty";
+
     private static final Path BOX = Path.of("/run/disk/power");
     private static final long LOOK_MS = 20;
 
@@ -191,6 +194,9 @@ public final class PowerSwitch implements AutoCloseable {
         }
         if (values.getOrDefault("agent", "").equals("fence_cut")) {
             return 0;
+        }
+        if (values.getOrDefault("plug", "").equals(EMPTY_OUTLET)) {
+            return action.equals("status") ? 2 : 0;
         }
         if (action.equals("status")) {
             return target.isAlive() ? 0 : 2;

@@ -22,7 +22,13 @@ record Blow(Kind kind, String node, int amount, Duration at, Duration length) {
         /** The first of two links fails for all nodes. {@link Variation} draws it. */
         FIRST_NETWORK_LOST,
         // The witness, for one node or for both.
-        WITNESS_LOST, WITNESS_DEAD;
+        WITNESS_LOST, WITNESS_DEAD,
+        // Only a Lie has these.
+        COPIED, NO_PROCESSES, NO_DESCRIPTORS, RUN_FULL;
+
+        boolean isDrawn() {
+            return this != FIRST_NETWORK_LOST && compareTo(COPIED) < 0;
+        }
 
         boolean hitsWitness() {
             return this == WITNESS_LOST || this == WITNESS_DEAD;

@@ -27,7 +27,7 @@ final class CanaryCluster extends StormCluster {
     /** The programs and traces. All nodes and the lab's holder see it. */
     static final String FOLDER = NamespaceLab.SHARED + "/storm";
     private static final List<String> PROGRAMS = List.of("canary.pl", "addresses.pl", "wire.pl", "unit.pl",
-            "monitor.pl", "evict.pl", "stalls.pl", "bad-disk.c", "boot.sh");
+            "monitor.pl", "evict.pl", "stalls.pl", "bad-disk.c", "boot.sh", "ledger.sh", "user-systemd.sh");
     /** More than the signs of five seconds, in bytes. */
     private static final int RECENT = 1 << 20;
     /** The same for one of many canaries. */
@@ -118,6 +118,7 @@ final class CanaryCluster extends StormCluster {
         boolean isFirst = node.name().equals("n1");
         var words = new ArrayList<>(round.machine().traits().stream()
                 .filter(trait -> isFirst || trait != Trait.BUSY).map(Trait::name).toList());
+        round.lie().ifPresent(lie -> words.add(lie.name()));
         if (isFirst && round.machine().has(Trait.EVICTING)) {
             words.add("PAGES=" + pages);
         }
@@ -203,11 +204,16 @@ final class CanaryCluster extends StormCluster {
         }
         if (round.shape().hasPowerSwitch()) {
             text.append("primitive power stonith:fence_lab params pcmk_host_list=")
-                    .append(String.join(",", round.shape().dataNodes())).append('\n');
+                    .append(String.join(",", round.shape().dataNodes()))
+                    .append(round.tells(Lie.WRONG_PLUG)
+                            ? " pcmk_host_map=n1:" + PowerSwitch.EMPTY_OUTLET
+                            : "")
+                    .append('\n');
         }
         // Together the services wake about 2,000 times a second at most.
         int tickMs = Math.max(5, round.machine().resources() / 2);
-        round.services().forEach(service -> text.append(service.definition(FOLDER, fileOf(service), tickMs)));
+        round.services().forEach(
+                service -> text.append(service.definition(round.shape(), FOLDER, fileOf(service), tickMs)));
         Files.writeString(file("storm.crm"), text);
         return FOLDER + "/storm.crm";
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * What the operator does during a round.
  *
- * @param target a resource for a move or a deletion, and otherwise a node
+ * @param target a resource for a move, a deletion or a grace, and otherwise a node
  * @param at from the beginning of the storm
  * @param ctrlC when the first {@code crm} command is interrupted, to be typed again; zero for never
  */
@@ -14,7 +14,9 @@ record Chore(Kind kind, String target, Duration at, Duration ctrlC) {
 
     enum Kind {
 
-        NOTHING, MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, ROTATE_KEYS, JOIN, UPGRADE;
+        NOTHING, MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, ROTATE_KEYS, JOIN, UPGRADE,
+        /** Only a {@link Lie} has this. */
+        CHANGE_GRACE;
 
         /** Whether it leaves the cluster fit for another round. */
         boolean canBeRepeated() {
@@ -40,7 +42,7 @@ record Chore(Kind kind, String target, Duration at, Duration ctrlC) {
     @Override
     public String toString() {
         return kind.name().toLowerCase(Locale.ROOT).replace('_', ' ') + switch (kind) {
-            case MOVE, STANDBY, MAINTENANCE, RESTART, DELETE -> " " + target;
+            case MOVE, STANDBY, MAINTENANCE, RESTART, DELETE, CHANGE_GRACE -> " " + target;
             case NOTHING, ROTATE_KEYS, JOIN, UPGRADE -> "";
         } + (ctrlC.isZero() ? "" : ", with Ctrl-C");
     }

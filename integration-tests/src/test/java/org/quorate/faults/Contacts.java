@@ -16,18 +16,18 @@ final class Contacts {
     private static final long STEP = 10_000;
     /** The kernel reports a carrier up to a second late, and then asks for its neighbours anew. */
     private static final long CARRIER = 2 * Micros.SECOND;
+    /** A raised failure-detection holds for a node once it has applied it, and its guardian has it. */
+    private static final long SPREADING = 5 * Micros.SECOND;
     /** A lease must outlast this loss on its only link, and the heavy one if it has two. In percent. */
     private static final int LIGHT_LOSS = 10;
     private static final int HEAVY_LOSS = 30;
 
     private final RoundRecord seen;
     private final StormShape shape;
-    private final long detection;
 
     Contacts(RoundRecord seen) {
         this.seen = seen;
         shape = seen.round().shape();
-        detection = seen.round().machine().detection();
     }
 
     /**
@@ -35,7 +35,7 @@ final class Contacts {
      * 0.2 D old.
      */
     List<Period> leaseAtRisk(String node) {
-        return periods(moment -> isOutOfTouch(node, moment), detection * 3 / 10);
+        return periods(moment -> isOutOfTouch(node, moment), 30);
     }
 
     boolean wasAnyLeaseAtRisk(long before) {
@@ -49,7 +49,7 @@ final class Contacts {
      */
     List<Period> mayBeLost(String node) {
         return periods(moment -> isOutOfTouch(node, moment)
-                && (isDown(node, moment) || mayOthersAgree(node, moment)), detection * 55 / 100);
+                && (isDown(node, moment) || mayOthersAgree(node, moment)), 55);
     }
 
     /** When the last fault was over, and the last daemon that it had ended was back. */
@@ -82,16 +82,23 @@ final class Contacts {
                 });
     }
 
-    /** The periods in which a condition held for at least that long. Too short a gap does not end one. */
-    private List<Period> periods(LongPredicate holds, long least) {
+    /**
+     * The periods in which a condition held for at least that percentage of D. Too short a gap does not end
+     * one.
+     */
+    private List<Period> periods(LongPredicate holds, int leastPercent) {
         var found = new ArrayList<Period>();
         for (long moment = seen.storm().from(); moment <= seen.storm().until(); moment += STEP) {
             if (holds.test(moment)) {
-                boolean goesOn = !found.isEmpty() && moment - found.getLast().until() <= detection * 3 / 10;
+                boolean goesOn = !found.isEmpty()
+                        && moment - found.getLast().until() <= seen.detections().at(moment) * 3 / 10;
                 found.add(new Period(goesOn ? found.removeLast().from() : moment, moment));
             }
         }
-        return found.stream().filter(period -> period.length() + 2 * STEP >= least).toList();
+        return found.stream()
+                .filter(period -> period.length()
+                        + 2 * STEP >= seen.detections().at(period.from() - SPREADING) * leastPercent / 100)
+                .toList();
     }
 
     /** A node needs one sound link, or two with a heavy loss. While a voter joins, it may need all. */
@@ -131,7 +138,8 @@ final class Contacts {
         var ends = List.of(node, peer);
         return switch (blow.kind()) {
             case BLACKOUT -> true;
-            case SILENCE, PULLED_CABLE, DEAF, MUTE, FLAPPING -> ends.contains(blow.node());
+            // A copy has its original's address, and so takes the packets that are meant for it.
+            case SILENCE, PULLED_CABLE, DEAF, MUTE, FLAPPING, COPIED -> ends.contains(blow.node());
             case LINK_CUT -> ends.contains(blow.node()) && ends.contains(shape.next(blow.node()));
             default -> false;
         };

@@ -45,11 +45,14 @@ final class Hearing {
         this.round = round;
     }
 
-    /** Starts the monitors, and notes what is said before any fault. Only a plain pair fails nothing over. */
+    /**
+     * Starts the monitors, and notes what is said before any fault. Only a plain pair fails nothing over, and
+     * a device that calls a living node off is critical.
+     */
     List<String> begin() throws IOException {
         cleanUp();
         Files.writeString(cluster.file("verdicts.wanted"), "");
-        int due = round.shape() == StormShape.PAIR ? 1 : 0;
+        int due = round.tells(Lie.WRONG_PLUG) ? 2 : round.shape() == StormShape.PAIR ? 1 : 0;
         var wrong = await(said -> said.code() == due);
         verdicts().stream().filter(Said::isOfNagios).forEach(said -> before.put(said.node(), said));
         round.onlyBlow().filter(blow -> blow.kind() == Blow.Kind.POWER_LOSS
@@ -104,8 +107,7 @@ final class Hearing {
 
     /** The last two groups are a number and its unit. */
     private static long micros(MatchResult time) {
-        return Long.parseLong(time.group(time.groupCount() - 1))
-                * (time.group(time.groupCount()).equals("s") ? Micros.SECOND : Micros.SECOND / 1000);
+        return Micros.of(time.group(time.groupCount() - 1), time.group(time.groupCount()));
     }
 
     private List<Said> verdicts() throws IOException {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -78,7 +79,8 @@ class JudgesTest {
         var round = new StormRound(1, shape, machine, List.of(), chore);
         return new RoundRecord(round, new Period(0, END * 1000), blows, new Period(0, RoundRecord.NEVER),
                 shots,
-                daemons, wire(), signs);
+                new RoundRecord.Traces(daemons, wire(), signs),
+                Detections.read(machine.detection(), log, Instant.EPOCH));
     }
 
     private List<String> twoOwners() {
@@ -127,6 +129,55 @@ class JudgesTest {
 
         log += "node n1 can take its resources down within the usual time again";
         assertThat(twoOwners()).first().asString().endsWith("at 12.060 s");
+    }
+
+    private void raise(int second) {
+        log += "1970-01-01T01:00:%02d.000+01:00 INFO Cluster ".formatted(second)
+                + "failure-detection rises from 500ms to 2s: n1 was late\n";
+    }
+
+    @Test
+    void aRaisedDetectionLengthensOnlyTheWaitsThatEndAfterItsCommit() {
+        strike(Blow.Kind.SILENCE, "n1", 10_000, 16_000);
+        runs("web", "n1", -500, 12_800);
+
+        raise(11);
+        assertThat(twoOwners()).first().asString().endsWith("at 10.515 s");
+
+        raise(9);
+        assertThat(twoOwners()).first().asString().endsWith("at 12.060 s");
+    }
+
+    @Test
+    void aRaisedDetectionMustOutlastAShortSilence() {
+        strike(Blow.Kind.SILENCE, "n1", 10_000, 10_400);
+        runs("job", "n1", -500, 10_300);
+        runs("job", "n1", 11_000, END);
+        assertThat(harm()).isEmpty();
+
+        raise(1);
+        assertThat(harm()).containsExactly("job ended on n1 at 10.300 s");
+    }
+
+    @Test
+    void aCopyMayEndButMustNotRunWhatItsOriginalRuns() {
+        strike(Blow.Kind.COPIED, "n1", 10_000, 30_000);
+        daemons.add(new DaemonRun("n1-copy", 11_000_000, 20_000_000, 1));
+        runs("data", "n1", -500, END);
+        runs("data", "n1-copy", 15_000, 20_000);
+
+        assertThat(harm()).isEmpty();
+        assertThat(twoOwners()).singleElement().asString().startsWith("data ran on n1 and on n1-copy");
+    }
+
+    @Test
+    void aLongStormTellsEachLieOnEachShapeThatItFits() {
+        var told = LongStream.range(300_000, 300_000 + 27 * 4)
+                .mapToObj(seed -> StormRound.draw(seed, StormShape.of(seed)))
+                .flatMap(round -> round.lie().map(lie -> lie + " " + round.shape()).stream());
+
+        assertThat(told).doesNotHaveDuplicates().hasSize(Lie.values().length * 4 - 1)
+                .doesNotContain("wrong-plug pair");
     }
 
     @Test

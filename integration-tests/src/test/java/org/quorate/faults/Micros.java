@@ -18,6 +18,11 @@ final class Micros {
         return time.toNanos() / 1000;
     }
 
+    /** @param unit {@code s} or {@code ms}, as the product writes them */
+    static long of(String number, String unit) {
+        return Long.parseLong(number) * (unit.equals("s") ? SECOND : SECOND / 1000);
+    }
+
     static String asSeconds(long micros) {
         return String.format(Locale.ROOT, "%.3f s", micros / 1e6);
     }

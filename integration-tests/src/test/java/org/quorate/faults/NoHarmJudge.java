@@ -85,6 +85,9 @@ final class NoHarmJudge {
     }
 
     private boolean mayEnd(DaemonRun run) {
+        if (MachineCopy.isCopy(run.node())) {
+            return true;
+        }
         if (run.status() == 0) {
             return seen.round().chore().restarts(run.node()) && run.ended() > seen.chore().from();
         }
@@ -110,7 +113,7 @@ final class NoHarmJudge {
         var kind = seen.round().kindOf(seenRun.resource());
         var run = kind == StormService.Kind.PAUSED ? withItsPause(seenRun) : seenRun;
         if (isPowerLost(run.node(), new Period(run.from(), run.until())) || wasAsked(run)
-                || seen.isOfRestoredPairNode(run)) {
+                || seen.isOfRestoredPairNode(run) || MachineCopy.isCopy(run.node())) {
             return true;
         }
         boolean isYoung = run.from() > seen.storm().from() && atRisk(run.node()).stream()
@@ -120,7 +123,7 @@ final class NoHarmJudge {
         boolean isKept = seen.round().shape().isPair() && !seen.hasGrown(run.until());
         return switch (kind) {
             case PAUSED -> isYoung || (!isKept && endsIn(run, lost(run.node())));
-            case STOPPED, ADDRESS -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
+            case STOPPED, ADDRESS, FOUND -> isYoung || (!isKept && endsIn(run, atRisk(run.node())));
             case DATA ->
                 isYoung || (seen.round().stopsDataAfterItsGrace() && isPastGrace(run.node(), run.until()));
             case OF_GALERA -> !seen.blows().isEmpty();

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,13 +28,11 @@ final class OneOwnerJudge {
 
     private final RoundRecord seen;
     private final String logBefore;
-    private final long detection;
 
     /** @param logBefore a daemon's log up to the first fault */
     OneOwnerJudge(RoundRecord seen, String logBefore) {
         this.seen = seen;
         this.logBefore = logBefore;
-        detection = seen.round().machine().detection();
     }
 
     /** What the cluster has added to the node's takeover wait. With priority, no round should need that. */
@@ -43,8 +42,7 @@ final class OneOwnerJudge {
         }
         return ALLOWANCE.matcher(logBefore).results().filter(line -> line.group("node").equals(node))
                 .reduce((_, later) -> later).filter(line -> line.group("length") != null)
-                .map(line -> Long.parseLong(line.group("length"))
-                        * (line.group("unit").equals("s") ? Micros.SECOND : Micros.SECOND / 1000))
+                .map(line -> Micros.of(line.group("length"), line.group("unit")))
                 .orElse(0L);
     }
 
@@ -98,8 +96,8 @@ final class OneOwnerJudge {
                 .map(StormService::name).toList();
         var found = new ArrayList<LastSign>();
         for (var node : seen.round().shape().dataNodes()) {
-            long lookBack = detection + allowance(node);
             for (var open : openToTakeover(node)) {
+                long lookBack = seen.detections().at(open.from()) + allowance(node);
                 var last = new TreeMap<String, Sign>();
                 seen.signs().stream()
                         .filter(sign -> sign.node().equals(node) && sign.at() > open.from() - lookBack
@@ -119,22 +117,29 @@ final class OneOwnerJudge {
         if (seen.round().shape().isPair()) {
             return List.of();
         }
-        long wait = detection * 103 / 100 + allowance(node);
-        long lease = detection * 6 / 10;
+        long allowance = allowance(node);
+        LongUnaryOperator wait = detection -> detection * 103 / 100 + allowance;
         var open = new ArrayList<>(
                 gaps(beat -> beat.kind() == Heartbeat.RENEW && beat.sender().equals(node), wait));
         // The others count the renewals of a deaf node for one more lease.
-        open.addAll(gaps(beat -> beat.receiver().equals(node), lease + wait));
+        open.addAll(gaps(beat -> beat.receiver().equals(node),
+                detection -> detection * 6 / 10 + wait.applyAsLong(detection)));
         return open.stream().filter(period -> haveMajority(node, period.from()) && !isSheltered(node, period))
                 .toList();
     }
 
-    /** What is left of each gap between such heartbeats, after the wait. */
-    private List<Period> gaps(Predicate<Heartbeat> counts, long wait) {
+    /**
+     * What is left of each gap between such heartbeats, after the wait. A raise during the wait lengthens it.
+     *
+     * @param waitFor the wait that follows from a failure-detection
+     */
+    private List<Period> gaps(Predicate<Heartbeat> counts, LongUnaryOperator waitFor) {
         var times = new ArrayList<>(seen.wire().stream().filter(counts).map(Heartbeat::at).sorted().toList());
         times.add(seen.wire().stream().mapToLong(Heartbeat::at).max().orElse(0));
         var gaps = new ArrayList<Period>();
         for (int i = 1; i < times.size(); i++) {
+            long atFirst = waitFor.applyAsLong(seen.detections().at(times.get(i - 1)));
+            long wait = waitFor.applyAsLong(seen.detections().at(times.get(i - 1) + atFirst));
             if (times.get(i) - times.get(i - 1) > wait) {
                 gaps.add(new Period(times.get(i - 1) + wait, times.get(i)));
             }
@@ -144,7 +149,7 @@ final class OneOwnerJudge {
 
     /** Whether each of the other voters has just had an answer from another of them. */
     private boolean haveMajority(String without, long moment) {
-        var lately = new Period(moment - detection, moment);
+        var lately = new Period(moment - seen.detections().at(moment), moment);
         return seen.round().shape().voters().stream().filter(voter -> !voter.equals(without))
                 .allMatch(voter -> seen.wire().stream()
                         .anyMatch(beat -> beat.kind() == Heartbeat.ANSWER && lately.has(beat.at())

@@ -9,9 +9,12 @@ import java.util.List;
  * @param chore from the operator's first command until the cluster had confirmed the last
  */
 record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period chore, List<Shot> shots,
-        List<DaemonRun> daemons, List<Heartbeat> wire, List<Sign> signs) {
+        Traces traces, Detections detections) {
 
     static final long NEVER = Long.MAX_VALUE / 2;
+
+    /** What the supervisors, the switch and the services have written. */
+    record Traces(List<DaemonRun> daemons, List<Heartbeat> wire, List<Sign> signs) {}
 
     record Period(long from, long until) {
 
@@ -75,6 +78,18 @@ record RoundRecord(StormRound round, Period storm, List<Struck> blows, Period ch
             return Sign.words(trace).stream().map(words -> new Heartbeat(words[0], words[1],
                     Integer.parseInt(words[2]), Long.parseLong(words[3]))).toList();
         }
+    }
+
+    List<DaemonRun> daemons() {
+        return traces.daemons;
+    }
+
+    List<Heartbeat> wire() {
+        return traces.wire;
+    }
+
+    List<Sign> signs() {
+        return traces.signs;
     }
 
     /** A moment as the story tells it. */

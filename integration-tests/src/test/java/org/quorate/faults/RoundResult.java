@@ -81,7 +81,8 @@ final class RoundResult {
     }
 
     Path folder() {
-        return Path.of("target/storm", seen.round().shapeName() + "_" + seen.round().seed()).toAbsolutePath();
+        return Path.of("target/storm", seen.round().shapeName() + "_" + seen.round().seed()
+                + seen.round().lie().map(lie -> "_" + lie).orElse("")).toAbsolutePath();
     }
 
     /** One line for a round that has passed, and else its story. */
@@ -126,6 +127,9 @@ final class RoundResult {
                         new Line(run.ended(), run.node() + ": the daemon ends with status " + run.status()));
             }
         }
+        seen.detections().raises().stream().map(Detections.Raise::to).distinct()
+                .forEach(value -> lines.add(new Line(seen.detections().since(value),
+                        "failure-detection rises to " + Micros.asSeconds(value))));
         lines.addAll(resourceEvents());
         return lines;
     }

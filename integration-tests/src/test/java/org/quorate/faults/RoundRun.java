@@ -96,6 +96,11 @@ final class RoundRun {
                 unhealed = takeSnapshot(blow);
             }
         }
+        if (unhealed.isEmpty() && round.tells(Lie.RESTARTED_BY_HAND)) {
+            operator.restartByHand();
+            judgedFrom = Micros.now();
+            unhealed = await(healing, () -> unhealthy(all()));
+        }
         if (unhealed.isEmpty() && hearing.isPresent()) {
             unhealed = hearing.get().begin();
         }
@@ -123,10 +128,12 @@ final class RoundRun {
         var storm = new Period(begun, Micros.now());
         var seen = new RoundRecord(round, storm, List.copyOf(blows), chore,
                 cluster.shots().stream().filter(shot -> shot.at() > created).toList(),
-                RoundRecord.DaemonRun.read(cluster.trace("daemons")).stream()
-                        .filter(run -> run.ended() > judgedFrom).toList(),
-                cluster.wire(),
-                Sign.read(cluster.trace("signs")).stream().filter(sign -> sign.at() > judgedFrom).toList());
+                new RoundRecord.Traces(
+                        RoundRecord.DaemonRun.read(cluster.trace("daemons")).stream()
+                                .filter(run -> run.ended() > judgedFrom).toList(),
+                        cluster.wire(), Sign.read(cluster.trace("signs")).stream()
+                                .filter(sign -> sign.at() > judgedFrom).toList()),
+                cluster.detections(round));
         tellStalls();
         var result = new RoundResult(seen, logBefore, lines, new RoundResult.Healing(healing, unhealed),
                 testimony);
@@ -154,6 +161,9 @@ final class RoundRun {
         var wrong = await(limit, this::unsettled);
         if (wrong.isEmpty()) {
             wrong = cluster.addWitness();
+        }
+        if (wrong.isEmpty() && round.tells(Lie.EARLY_UNIT)) {
+            operator.startUnit();
         }
         if (wrong.isEmpty()) {
             var said = cluster.type(cluster.lab().node("n2"), limit,
@@ -206,8 +216,9 @@ final class RoundRun {
                 faults.add(threads.submit(after(CALM, () -> true)));
             }
             var work = threads.submit(after(round.chore().at(), this::doChore));
-            // A bad disk and a cut of the log show only when something is written.
-            while (!faults.stream().allMatch(Future::isDone)) {
+            // A bad disk and a cut of the log show only when something is written. But a copy that has missed
+            // a commit is refused like any old data folder, so it lies only to a quiet cluster.
+            while (!round.tells(Lie.COPY) && !faults.stream().allMatch(Future::isDone)) {
                 long tried = Micros.now();
                 boolean isDone = commit(cluster.lab().node("n2"),
                         Duration.ofSeconds(round.machine().slowness()));

@@ -5,12 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
@@ -200,6 +203,16 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
     String logOf(String node) {
         var said = type(lab.node(node), Duration.ofSeconds(10), List.of("cat", "/run/disk/quorated.log"));
         return said.succeeded() ? said.text() : "";
+    }
+
+    /** A value that the round has set never changes. */
+    Detections detections(StormRound round) {
+        var logs = machines.stream().map(LabNode::name)
+                .filter(node -> !round.machine().has(StormMachine.Trait.NO_REAL_TIME)
+                        && !round.has(Blow.Kind.CLOCK_STEP, node))
+                .map(this::logOf).collect(Collectors.joining("\n"));
+        return Detections.read(round.machine().detection(), logs,
+                Instant.now().minus(Micros.now(), ChronoUnit.MICROS));
     }
 
     List<RoundRecord.Shot> shots() {

@@ -68,7 +68,7 @@ record StormMachine(int crowd, int resources, List<Trait> traits, Optional<Recip
         return 15 * Micros.SECOND * slowness();
     }
 
-    /** The failure-detection in microseconds: the default, or what docs/operate/timing.md asks for. */
+    /** The first failure-detection in microseconds: the default, or what docs/operate/timing.md asks for. */
     long detection() {
         return has(Trait.NO_REAL_TIME) ? 2 * Micros.SECOND : Micros.SECOND / 2;
     }

@@ -56,6 +56,16 @@ final class StormOperator {
         require(node, "crm -w node standby && crm -w node online");
     }
 
+    /** As docs/operate/trouble.md says to do it. */
+    void restartByHand() throws IOException {
+        require(cluster.lab().node("n1"),
+                "crm -w maintenance on && /etc/init.d/ledger restart && crm -w maintenance off");
+    }
+
+    void startUnit() throws IOException {
+        require(cluster.lab().node("n1"), "XDG_RUNTIME_DIR=/run/user/0 systemctl --user start early");
+    }
+
     private void require(LabNode node, String script) throws IOException {
         var said = cluster.type(node, patience.multipliedBy(9), List.of("sh", "-c", script));
         tell(node, script, said);
@@ -70,6 +80,7 @@ final class StormOperator {
             case NOTHING -> true;
             case MOVE -> crm("resource", "move", chore.target()).succeeded();
             case DELETE -> crm("-F", "configure", "delete", chore.target()).succeeded();
+            case CHANGE_GRACE -> crm("resource", "meta", chore.target(), "set", "grace", "2s").succeeded();
             case ROTATE_KEYS -> crm("cluster", "rotate-keys").succeeded();
             case STANDBY, MAINTENANCE -> {
                 crm("node", chore.kind() == Chore.Kind.STANDBY ? "standby" : "maintenance", chore.target());
@@ -90,6 +101,7 @@ final class StormOperator {
             case NOTHING, MOVE, RESTART, UPGRADE, ROTATE_KEYS -> true;
             case STANDBY -> crm("node", "online", chore.target()).succeeded();
             case MAINTENANCE -> crm("node", "ready", chore.target()).succeeded();
+            case CHANGE_GRACE -> work();
             case DELETE -> work() || isDeleted();
             case JOIN -> join();
         };

@@ -11,9 +11,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** One round of a storm. The seed and the shape decide all of it. */
-record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> blows, Chore chore) {
+record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> blows, Chore chore,
+        Optional<Lie> lie) {
 
-    /** The seed of a round that {@link CrowdTrial} has put together. */
+    /** The seed of a round that {@link CrowdTrial} or {@link LiesTrial} has put together. */
     static final long SCRIPTED = -1;
     /** What the names of the shapes with a database begin with. */
     static final String DATABASE = "mysql-";
@@ -28,6 +29,10 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
 
     StormRound {
         blows = List.copyOf(blows);
+    }
+
+    StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> blows, Chore chore) {
+        this(seed, shape, machine, blows, chore, Optional.empty());
     }
 
     static StormRound draw(long seed, StormShape shape) {
@@ -66,7 +71,7 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     private static Blow blow(SplittableRandom dice, StormShape shape, StormMachine machine, Duration at) {
         boolean hitsWitness = shape.witness().isPresent() && dice.nextInt(4) == 0;
         var kind = oneOf(dice,
-                Stream.of(Blow.Kind.values()).filter(each -> each != Blow.Kind.FIRST_NETWORK_LOST)
+                Stream.of(Blow.Kind.values()).filter(Blow.Kind::isDrawn)
                         .filter(each -> each.hitsWitness() == hitsWitness)
                         .filter(each -> !machine.hasServer() || each.reachesVirtualMachines()).toList());
         var node = dice.nextInt(3) == 0 ? "n1" : oneOf(dice, shape.voters());
@@ -93,7 +98,7 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     private static Chore chore(SplittableRandom dice, StormShape shape, StormMachine machine,
             Duration latest) {
         // A newcomer would get the machine on which the object store runs.
-        var kind = oneOf(dice, Stream.of(Chore.Kind.values())
+        var kind = oneOf(dice, Stream.of(Chore.Kind.values()).filter(each -> each != Chore.Kind.CHANGE_GRACE)
                 .filter(each -> each != Chore.Kind.JOIN || !shape.hasObjectStore())
                 .filter(each -> !machine.hasServer() || each.canBeRepeated()).toList());
         var services = StormService.of(shape, Math.min(machine.resources(), 8));
@@ -119,7 +124,8 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     List<StormService> services() {
         return machine.recipe().map(Recipe::services).orElseGet(() -> machine.isVirtual()
                 ? StormService.OF_A_DATABASE
-                : StormService.of(shape, machine.resources()));
+                : Stream.concat(StormService.of(shape, machine.resources()).stream(),
+                        lie.flatMap(Lie::service).stream()).toList());
     }
 
     /** As in config-examples/mysql-drbd and the replicating recipes, which have no fence device. */
@@ -135,6 +141,10 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     StormService.Kind kindOf(String resource) {
         return services().stream().filter(service -> service.name().equals(resource)).findFirst()
                 .orElseThrow().kind();
+    }
+
+    boolean tells(Lie wanted) {
+        return lie.equals(Optional.of(wanted));
     }
 
     boolean has(Blow.Kind kind, String node) {
@@ -159,12 +169,13 @@ record StormRound(long seed, StormShape shape, StormMachine machine, List<Blow> 
     /** The command that repeats this round. */
     String command() {
         return seed == SCRIPTED
-                ? "./verify --crowd"
+                ? lie.map(one -> "./verify --lies " + one).orElse("./verify --crowd")
                 : "./verify --storm 0 --from " + seed + " --shape " + shapeName();
     }
 
     @Override
     public String toString() {
-        return "seed " + seed + ", " + shape + ": " + machine + "; " + blows + "; operator: " + chore;
+        return "seed " + seed + ", " + shape + ": " + machine + "; " + blows + "; operator: " + chore
+                + lie.map(one -> "; lie: " + one).orElse("");
     }
 }

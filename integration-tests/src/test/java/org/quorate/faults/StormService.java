@@ -21,6 +21,11 @@ record StormService(String name, Kind kind, Manner manner, String home) {
         ADDRESS,
         /** Is left alone until its node is fenced. */
         DATA,
+        /**
+         * Ran before the cluster had it. It is killed if its node has taken its processes in, and else needs
+         * fencing, so only an overlap counts against it.
+         */
+        FOUND,
         /** An address that may be on both sides of a cut. */
         AT_LEAST_ONE,
         /** An address that leaves a node of Galera without Galera's own quorum, which no judge sees. */
@@ -35,7 +40,9 @@ record StormService(String name, Kind kind, Manner manner, String home) {
     /** How {@code canary.pl} runs. */
     enum Manner {
 
-        PLAIN, WORKERS, LOGIN, LATE_LOGIN;
+        PLAIN, WORKERS, LOGIN, LATE_LOGIN, STRAY,
+        /** It is plain, and {@code boot.sh} installs an init script or a unit of the service's name. */
+        SCRIPT, UNIT;
 
         static Manner of(int number) {
             if (number % 35 == 15) {
@@ -73,13 +80,15 @@ record StormService(String name, Kind kind, Manner manner, String home) {
     }
 
     /** Its lines for {@code crm configure}. It leaves a sign in that file every {@code tickMs}. */
-    String definition(String folder, String file, int tickMs) {
+    String definition(StormShape shape, String folder, String file, int tickMs) {
         var canary = "ocf:quorate:anything params binfile=/usr/bin/perl cmdline_options=\"" + folder
                 + "/canary.pl " + folder + "/" + file + " " + name + " " + tickMs + " " + manner + "\"";
         return "primitive " + name + " " + switch (kind) {
             case PAUSED -> canary;
             case STOPPED -> canary + " meta on-lease-loss=stop";
-            case DATA -> canary + " meta isolation=fence";
+            case FOUND -> (manner == Manner.UNIT ? "systemd:" : "lsb:") + name + " meta isolation=kill";
+            // The host may be a virtual machine, whose watchdog counts only if the operator says so.
+            case DATA -> canary + " meta isolation=" + (shape.witness().isPresent() ? "watchdog" : "fence");
             case ADDRESS, OF_GALERA -> "ocf:quorate:IPaddr params ip=" + ip();
             case AT_LEAST_ONE -> "ocf:quorate:IPaddr params ip=" + ip() + " meta exclusivity=at-least-one";
         } + " op monitor interval=10s\nlocation " + name + "-home " + name + " 100: " + home + "\n";
@@ -90,7 +99,7 @@ record StormService(String name, Kind kind, Manner manner, String home) {
         return switch (kind) {
             case ADDRESS, OF_GALERA -> "10.77.0.100";
             case AT_LEAST_ONE -> "10.77.0.101";
-            case PAUSED, STOPPED, DATA -> "";
+            case PAUSED, STOPPED, DATA, FOUND -> "";
         };
     }
 }

@@ -56,11 +56,16 @@ class StormTrial {
         if (recipe.isPresent()) {
             return playOnRecipe(seed, recipe.get());
         }
-        return shape.startsWith(StormRound.DATABASE)
-                ? playOnDatabase(StormRound.drawForDatabase(seed,
-                        StormShape.named(shape.substring(StormRound.DATABASE.length()))))
-                : RoundRun.play(StormRound.draw(seed,
-                        shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape)));
+        if (shape.startsWith(StormRound.DATABASE)) {
+            return playOnDatabase(StormRound.drawForDatabase(seed,
+                    StormShape.named(shape.substring(StormRound.DATABASE.length()))));
+        }
+        var round = StormRound.draw(seed, shape.isEmpty() ? StormShape.of(seed) : StormShape.named(shape));
+        if (!ProcessLimit.allows(round)) {
+            ProgressPrinter.say("seed " + seed + " runs out of descriptors, because " + ProcessLimit.NEEDS);
+            return RoundRun.play(Lie.NO_DESCRIPTORS.round(seed, round.shape(), Lie.CUTS.getFirst()));
+        }
+        return RoundRun.play(round);
     }
 
     private RoundResult playOnRecipe(long seed, Recipe recipe) throws IOException, InterruptedException {

@@ -15,6 +15,15 @@ final class Striker {
     private static final String DAEMON = "$(cat /run/daemon.pid)";
     private static final String GUARDIAN = "$(cut -d' ' -f1 /run/quorate/guardian.stat)";
     private static final String DATA = "/run/disk/quorate/data";
+    /** The daemon's limit becomes its first free number, as if something had leaked all the others. */
+    private static final String TAKE_DESCRIPTORS = """
+            pid=$(cat /run/daemon.pid) free=0
+            while [ -L /proc/$pid/fd/$free ]; do free=$((free + 1)); done
+            echo $pid $(prlimit --pid $pid --nofile --noheadings --output SOFT) >/run/descriptors
+            prlimit --pid $pid --nofile=$free:""";
+    private static final String RETURN_DESCRIPTORS = """
+            [ -e /run/descriptors ] && read -r pid limit </run/descriptors && [ -e /proc/$pid ] || exit 0
+            prlimit --pid $pid --nofile=$limit:""";
 
     @FunctionalInterface
     private interface Act {
@@ -64,6 +73,12 @@ final class Striker {
             case BOTH_KILLED -> hold(signal("KILL", GUARDIAN + " " + DAEMON), () -> {});
             case POWER_LOSS -> hold(() -> cluster.test().powerOff(node), () -> cluster.powerOn(node));
             case RESTORED -> hold(this::restore, () -> cluster.powerOn(node));
+            case COPIED ->
+                hold(new MachineCopy(cluster, node)::boot, new MachineCopy(cluster, node)::turnOff);
+            case NO_PROCESSES -> limitProcesses();
+            case NO_DESCRIPTORS -> hold(inside(TAKE_DESCRIPTORS), inside(RETURN_DESCRIPTORS));
+            case RUN_FULL ->
+                hold(inside("! dd if=/dev/zero bs=4k of=/run/filler"), inside("rm -f /run/filler"));
             // dd fails when the disk is full.
             case DISK_FULL ->
                 hold(outside("! dd if=/dev/zero bs=4k of=" + StormCluster.data(node) + "/filler"),
@@ -82,6 +97,12 @@ final class Striker {
                     hold(() -> cut.strike(cluster.test(), node), half, () -> cut.heal(cluster.test(), node)));
         }
         return cuts;
+    }
+
+    private List<Struck> limitProcesses() throws IOException {
+        try (var limit = new ProcessLimit()) {
+            return hold(ifBooted(() -> limit.impose(node)), limit::lift);
+        }
     }
 
     private List<Struck> stall(String pid, String name) throws IOException {

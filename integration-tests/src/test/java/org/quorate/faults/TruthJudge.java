@@ -23,16 +23,19 @@ final class TruthJudge {
 
     /** A power loss of this length has had all its consequences, also in the second node of a pair. */
     static final Duration FOR_GOOD = Duration.ofSeconds(30);
-    private static final long ALARM = 10 * Micros.SECOND;
+    private static final long USUAL_ALARM = 10 * Micros.SECOND;
 
     private final RoundRecord seen;
     private final Testimony told;
     private final Map<String, List<Running>> runs;
     private final List<Said> verdicts;
+    /** A cluster that has raised its failure-detection notices a loss that much later. */
+    private final long alarm;
 
     TruthJudge(RoundRecord seen, Testimony told) {
         this.seen = seen;
         this.told = told;
+        alarm = USUAL_ALARM + seen.detections().last() - seen.detections().first();
         runs = Running.of(seen.signs(), Duration.of(NoHarmJudge.GONE, ChronoUnit.MICROS)).stream()
                 .collect(Collectors.groupingBy(Running::resource));
         verdicts = told.verdicts().stream().filter(said -> seen.storm().has(said.time().from())).toList();
@@ -66,7 +69,7 @@ final class TruthJudge {
 
     /** What has been wrong for 10 s before the question, and until the answer. */
     private Optional<String> trouble(Said said) {
-        var lately = new Period(said.time().from() - ALARM, said.time().until());
+        var lately = new Period(said.time().from() - alarm, said.time().until());
         for (var service : seen.round().services()) {
             var name = service.name();
             var untilFirstSign = new Period(lately.from(), lately.until() + firstSignWithin(service));
@@ -88,7 +91,7 @@ final class TruthJudge {
     private static long firstSignWithin(StormService service) {
         return switch (service.kind()) {
             case ADDRESS, OF_GALERA, AT_LEAST_ONE -> 0;
-            case PAUSED, STOPPED, DATA ->
+            case PAUSED, STOPPED, DATA, FOUND ->
                 NoHarmJudge.GONE + (service.manner() == StormService.Manner.LATE_LOGIN ? Micros.SECOND : 0);
         };
     }
@@ -133,9 +136,11 @@ final class TruthJudge {
             case LOSS, FLAPPING, CLOCK_STEP, GUARDIAN_STALLED, GUARDIAN_KILLED -> false;
             // The daemon may be back before the next poll, and a log needs no new block for some time.
             case DAEMON_KILLED, BOTH_KILLED, DISK_FULL -> false;
+            // These stop no service, and need not take a node out of touch.
+            case COPIED, NO_PROCESSES, NO_DESCRIPTORS, RUN_FULL -> false;
             default -> true;
         };
-        var late = new Period(fault.certainly().from() + ALARM, fault.certainly().until());
+        var late = new Period(fault.certainly().from() + alarm, fault.certainly().until());
         var firstLate = verdicts.stream().filter(said -> said.isOfNagios() && late.has(said.time().from())
                 && late.has(said.time().until()))
                 .collect(Collectors.toMap(Said::node, said -> said, (a, _) -> a));
@@ -157,11 +162,12 @@ final class TruthJudge {
     }
 
     private List<String> wrongIncidents(Blow blow) {
-        // A cut between two nodes has no side, and a restored node has a past that never was.
+        // A cut between two nodes has no side, and a restored node has a past that never was. A copy and
+        // its original take the address from each other again and again.
         boolean hasVictim = blow.kind().endsDaemon() || blow.kind().hitsDaemon()
                 || (!seen.round().shape().isPair()
                         && blow.kind() != Blow.Kind.BLACKOUT && blow.kind() != Blow.Kind.LINK_CUT);
-        if (!hasVictim || blow.kind() == Blow.Kind.RESTORED) {
+        if (!hasVictim || blow.kind() == Blow.Kind.RESTORED || blow.kind() == Blow.Kind.COPIED) {
             return List.of();
         }
         var found = new ArrayList<>(told.losses().stream().filter(loss -> !loss.node().equals(blow.node()))
@@ -189,7 +195,7 @@ final class TruthJudge {
                 .filter(one -> one.kind() == Heartbeat.ANNOUNCEMENT && one.sender().equals(service.ip()))
                 .mapToLong(one -> one.at() - both.getFirst().until()).filter(after -> after > 0).min()
                 .orElse(real);
-        long tolerance = seen.round().machine().detection();
+        long tolerance = seen.detections().at(both.getLast().from());
         long said = told.losses().stream().mapToLong(loss -> loss.outages().getOrDefault(address, 0L)).sum();
         return Optional.of(address + " was gone for " + Micros.asSeconds(real) + ", but the history says "
                 + Micros.asSeconds(said))

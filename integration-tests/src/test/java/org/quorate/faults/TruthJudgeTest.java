@@ -52,8 +52,9 @@ class TruthJudgeTest {
         var round = new StormRound(1, StormShape.THREE, new StormMachine(0, 2, List.of()), List.of(),
                 new Chore(chore, "", Duration.ZERO));
         return new TruthJudge(
-                new RoundRecord(round, period(0, 60), blows, period(0, 60), List.of(), List.of(), wire,
-                        signs),
+                new RoundRecord(round, period(0, 60), blows, period(0, 60), List.of(),
+                        new RoundRecord.Traces(List.of(), wire, signs),
+                        new Detections(round.machine().detection(), List.of())),
                 new Testimony(Map.of("n2", said(0, 0)), verdicts, commits, List.of(), forecast, losses))
                 .objections();
     }

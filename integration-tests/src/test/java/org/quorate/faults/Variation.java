@@ -2,16 +2,21 @@ package org.quorate.faults;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
  * Turns some of the drawn rounds into those that the fourth judge needs: calm ones, and long single faults.
+ * Others become lies.
  */
 final class Variation {
 
     /** Lower seeds keep their rounds, because tests and measurements name them. */
     private static final long FIRST_SEED = 200_000;
+    private static final long FIRST_LYING_SEED = 300_000;
+    /** So many seeds in a row have each lie once. The number is odd, so that each lie meets each shape. */
+    private static final int LIES_EVERY = 27;
     /** Longer than an alarm may take. */
     private static final Duration LONG = Duration.ofSeconds(15);
     private static final Chore NO_CHORE = new Chore(Chore.Kind.NOTHING, "", Duration.ZERO);
@@ -21,6 +26,10 @@ final class Variation {
     static StormRound of(StormRound drawn, SplittableRandom dice) {
         if (drawn.seed() < FIRST_SEED) {
             return drawn;
+        }
+        var lie = lieOf(drawn.seed()).filter(one -> one.fits(drawn.shape()));
+        if (lie.isPresent()) {
+            return lie.get().round(drawn.seed(), drawn.shape(), Lie.CUTS.get(dice.nextInt(Lie.CUTS.size())));
         }
         var round = dice.nextInt(4) == 0 ? withTwoLinks(drawn) : drawn;
         var first = round.blows().getFirst();
@@ -41,6 +50,12 @@ final class Variation {
                     Duration.ofMillis(dice.nextInt(100, 600))));
             default -> round;
         };
+    }
+
+    private static Optional<Lie> lieOf(long seed) {
+        long place = seed % LIES_EVERY;
+        return Stream.of(Lie.values()).skip(place / 3).findFirst()
+                .filter(_ -> seed >= FIRST_LYING_SEED && place % 3 == 1);
     }
 
     private static StormRound with(StormRound round, List<Blow> blows, Chore chore) {

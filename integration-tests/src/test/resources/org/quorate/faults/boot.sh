@@ -1,5 +1,5 @@
-# Boots a node of a storm: NODE HOME CROWD [TRAIT...]. The traits are those of StormMachine, BAD_DISK, PAGES=FOLDER
-# and SECOND=ADDRESS.
+# Boots a node of a storm: NODE HOME CROWD [TRAIT...]. The traits are those of StormMachine, BAD_DISK, PAGES=FOLDER,
+# SECOND=ADDRESS and the round's Lie. A NODE that ends in -copy gets the machine id of its original.
 # shellcheck shell=sh
 set -e
 node=$1 home=$2 crowd=$3
@@ -11,7 +11,7 @@ mkdir /run/booted
 # A namespace has the ids of its host. A machine has its own, and a new boot id each time.
 cat /proc/sys/kernel/random/uuid >/run/booted/boot_id
 mount --bind /run/booted/boot_id /proc/sys/kernel/random/boot_id
-echo "$node" | md5sum | cut -c1-32 >/run/booted/machine-id
+echo "${node%-copy}" | md5sum | cut -c1-32 >/run/booted/machine-id
 [ ! -e /etc/machine-id ] || mount --bind /run/booted/machine-id /etc/machine-id
 
 through=
@@ -22,6 +22,14 @@ for trait in "$@"; do
     NO_CGROUP) umount /sys/fs/cgroup ;;
     NO_REAL_TIME) through="$through prlimit --rtprio=0 --nice=0 setpriv --bounding-set=-sys_nice" ;;
     BAD_DISK) through="$through env LD_PRELOAD=$storm/bad-disk.so" ;;
+    RESTARTED_BY_HAND)
+        install -D $storm/ledger.sh /run/booted/init.d/ledger
+        mount --bind /run/booted/init.d /etc/init.d
+        ;;
+    EARLY_UNIT)
+        printf '%s\n' '[Service]' Restart=always "ExecStart=perl $storm/canary.pl $storm/signs early 5" >/run/booted/early.service
+        sh $storm/user-systemd.sh /run/booted/early.service
+        ;;
     PAGES=*)
         # The JVM's large files become this node's own, so that no other program loses a page.
         read -r jdk <"$home/lib/java-home"

@@ -11,7 +11,11 @@ open(my $out, '>>', $file) or die "cannot append to $file: $!";
 while (1) {
     select(undef, undef, undef, 0.1) while -e '/run/unit-stopped';
     my $started = now();
-    my $pid = fork // die "cannot fork: $!";
+    my $pid = fork;
+    if (!defined $pid) {
+        sleep 2;
+        next;
+    }
     if (!$pid) {
         open(my $record, '>', '/run/daemon.pid') or die "cannot record the pid: $!";
         syswrite($record, "$$\n");
