@@ -13,7 +13,7 @@ import org.quorate.faults.StormService.Manner;
  */
 enum Lie {
 
-    /** The operator restarts an init script during a maintenance, so the cluster has not started what runs. */
+    /** The operator restarts an init script in a maintenance, so the cluster has not started what runs. */
     RESTARTED_BY_HAND,
     /** A unit with {@code Restart=always} runs before the cluster has it. */
     EARLY_UNIT,
