@@ -104,8 +104,14 @@ public record WatchdogDrivers(Path root, UnaryOperator<String> commands) {
                 .anyMatch(open -> described(open).equals(described(device)));
     }
 
+    /**
+     * A kernel without CONFIG_WATCHDOG_SYSFS shows no identity. There softdog is the one without hardware.
+     */
     private boolean isSoftware(Path device) {
-        return fact(device, "identity").startsWith("Software");
+        var identity = fact(device, "identity");
+        return identity.startsWith("Software") || (identity.isEmpty()
+                && Files.exists(root.resolve("sys/module/softdog"))
+                && described(device).filter(folder -> !Files.exists(folder.resolve("device"))).isPresent());
     }
 
     private boolean staysOn(Path device) {

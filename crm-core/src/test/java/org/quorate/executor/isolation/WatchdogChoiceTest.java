@@ -92,9 +92,11 @@ class WatchdogChoiceTest {
         assertThat(chosen("auto")).isEqualTo("watchdog0");
     }
 
-    @Test
-    void softdogThatOnlyLogsIsNotUsedAndTheBestEvidenceCounts() throws IOException {
-        device(0, "Software Watchdog");
+    @ParameterizedTest
+    @ValueSource(strings = {"Software Watchdog", ""})
+    void softdogThatOnlyLogsIsNotUsedAndTheBestEvidenceCounts(String identity) throws IOException {
+        device(0, identity);
+        write("sys/module/softdog/refcnt", "0");
 
         outputs.put("modprobe --showconfig", "options softdog soft_margin=60 soft_noboot=1\n");
         assertThat(chosen("auto")).isEqualTo("none");
