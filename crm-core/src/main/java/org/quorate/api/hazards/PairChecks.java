@@ -69,7 +69,7 @@ public record PairChecks(ClusterState state, Voters voters) {
 
     /** The data that a cut link would run on both nodes, although the operator has not typed the consent. */
     public List<Problem> unfencedData(Configuration configuration) {
-        return Pairs.areTwoDataNodes(voters) ? UnfencedData.problems(configuration) : List.of();
+        return Pairs.areTwoDataNodes(voters) ? ImpliedConsent.problems(configuration) : List.of();
     }
 
     private static boolean withdraws(ConfigurationEdit edit) {

@@ -15,14 +15,14 @@ import org.quorate.state.ownership.Families;
 import org.quorate.state.ownership.Stopgaps;
 
 /** Keeps two lines from a guide for Pacemaker from giving data two owners. */
-final class UnfencedData {
+final class ImpliedConsent {
 
     private static final String REFUSAL = "may keep data, and with stonith-enabled=false and"
             + " no-quorum-policy=ignore a cut link runs it on both nodes; use a witness or a fence device in"
             + " place of these options, or take the risk with: crm configure property " + UnfencedPair.OPTION
             + "=true";
 
-    private UnfencedData() {}
+    private ImpliedConsent() {}
 
     static List<Problem> problems(Configuration configuration) {
         if (!UnfencedPair.isOnlyImplied(configuration)) {
