@@ -1,6 +1,6 @@
 package org.quorate.state;
 
-/** How far a node's watchdog is relied on (docs/design/isolation.md). */
+/** How far a node's watchdog is relied on (docs/design/watchdog.md). */
 public enum WatchdogKind {
 
     /**

@@ -32,7 +32,7 @@ import org.quorate.state.ownership.Pairs;
 /**
  * Decides what a watchdog on a virtual machine may guard, by itself or under a witness. A hypervisor pauses
  * it together with its guest. So the others wait for a reset that does not come, take the data over, and the
- * guest wakes as a second owner (docs/design/isolation.md).
+ * guest wakes as a second owner (docs/design/watchdog.md).
  */
 public final class VirtualWatchdogs {
 
