@@ -6,6 +6,8 @@ import static org.quorate.codec.Json.texts;
 
 import java.time.Instant;
 import org.quorate.history.EntryNotes;
+import org.quorate.membership.Incarnation;
+import org.quorate.membership.NodeName;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
@@ -44,40 +46,34 @@ public final class CommandCodec {
         return switch (command) {
             case Command.Asked asked -> asked(asked);
             case Command.NodeJoined(var node, var incarnation, var life, var traits, var at) ->
-                fields("node-joined", at).put("node", node.value()).put("incarnation", incarnation.value())
-                        .put("life", life).put("traits", NodeStatusJson.json(traits)).done();
-            case Command.NodeLost(var node, var incarnation, var why, var at) -> fields("node-lost", at)
-                    .put("node", node.value()).put("incarnation", incarnation.value()).put("why", why).done();
+                ofLife("node-joined", node, incarnation, at).put("life", life)
+                        .put("traits", NodeStatusJson.json(traits)).done();
+            case Command.NodeLost(var node, var incarnation, var why, var at) ->
+                ofLife("node-lost", node, incarnation, at).put("why", why).done();
             case Command.NodeRestarting(var node, var incarnation, var window, var at) ->
-                fields("node-restarting", at).put("node", node.value())
-                        .put("incarnation", incarnation.value()).put("window", Values.nanos(window)).done();
-            case Command.NodeLeaving(var node, var incarnation, var at) -> fields("node-leaving", at)
-                    .put("node", node.value()).put("incarnation", incarnation.value()).done();
-            case Command.NodeLeft(var node, var incarnation, var at) -> fields("node-left", at)
-                    .put("node", node.value()).put("incarnation", incarnation.value()).done();
+                ofLife("node-restarting", node, incarnation, at).put("window", Values.nanos(window)).done();
+            case Command.NodeLeaving(var node, var incarnation, var at) ->
+                ofLife("node-leaving", node, incarnation, at).done();
+            case Command.NodeLeft(var node, var incarnation, var at) ->
+                ofLife("node-left", node, incarnation, at).done();
             case Command.TurnOnGraces(var at) -> fields("turn-on-graces", at).done();
             case Command.TermsTaken(var node, var incarnation, var basedOn, var unguarded, var at) ->
-                fields("terms-taken", at).put("node", node.value()).put("incarnation", incarnation.value())
-                        .put("basedOn", basedOn).putUnlessEmpty("unguarded", texts(unguarded)).done();
+                ofLife("terms-taken", node, incarnation, at).put("basedOn", basedOn)
+                        .putUnlessEmpty("unguarded", texts(unguarded)).done();
             case Command.SilenceNoted(var node, var since, var silence, var at) -> fields("silence-noted", at)
                     .put("node", node.value()).put("since", since).put("silence", Values.nanos(silence))
                     .done();
             case Command.AllowanceAsked(var node, var incarnation, var length, var at) ->
-                fields("allowance-asked", at).put("node", node.value())
-                        .put("incarnation", incarnation.value())
-                        .put("length", Values.nanos(length)).done();
+                ofLife("allowance-asked", node, incarnation, at).put("length", Values.nanos(length)).done();
             case Command.StallsReported(var node, var stall, var needs, var at) ->
                 fields("stalls-reported", at).put("node", node.value()).put("stall", Values.nanos(stall))
                         .put("needs", Values.nanos(needs)).done();
             case Command.CalmReported(var node, var incarnation, var fits, var at) ->
-                fields("calm-reported", at).put("node", node.value()).put("incarnation", incarnation.value())
-                        .put("fits", Values.nanos(fits)).done();
+                ofLife("calm-reported", node, incarnation, at).put("fits", Values.nanos(fits)).done();
             case Command.FreezeAnnounced(var node, var incarnation, var grace, var at) ->
-                fields("freeze-announced", at).put("node", node.value())
-                        .put("incarnation", incarnation.value()).put("grace", Values.nanos(grace)).done();
+                ofLife("freeze-announced", node, incarnation, at).put("grace", Values.nanos(grace)).done();
             case Command.WitnessReported(var node, var incarnation, var standing, var at) ->
-                fields("witness-reported", at).put("node", node.value())
-                        .put("incarnation", incarnation.value()).putAll(WitnessJson.json(standing)).done();
+                ofLife("witness-reported", node, incarnation, at).putAll(WitnessJson.json(standing)).done();
             case Command.PlugSeen(var plug, var at) ->
                 fields("plug-seen", at).putAll(EvidenceJson.json(plug)).done();
             case Command.AdoptTransition(var transition, var at) -> fields("adopt-transition", at)
@@ -85,11 +81,7 @@ public final class CommandCodec {
             case Command.ActionResult result -> json(result);
             case Command.ActionResults(var results, var at) ->
                 fields("action-results", at).put("results", list(results, CommandCodec::json)).done();
-            case Command.MonitorChanged changed -> fields("monitor-changed", changed.at())
-                    .put("node", changed.node().value()).put("incarnation", changed.incarnation().value())
-                    .put("resource", changed.resource().value()).put("operation", changed.operation())
-                    .put("sequence", changed.sequence())
-                    .put("result", ResourceStatusJson.json(changed.result())).done();
+            case Command.MonitorChanged changed -> json(changed);
             case Command.VoterAdmitted(var base, var voter, var number, var at) ->
                 fields("voter-admitted", at).put("baseVersion", base).put("node", voter.value())
                         .put("number", number).done();
@@ -106,6 +98,17 @@ public final class CommandCodec {
             case Command.VotersSettled(var version, var at) ->
                 fields("voters-settled", at).put("version", version).done();
         };
+    }
+
+    private static Json.Obj json(Command.MonitorChanged changed) {
+        return ofLife("monitor-changed", changed.node(), changed.incarnation(), changed.at())
+                .put("resource", changed.resource().value()).put("operation", changed.operation())
+                .put("sequence", changed.sequence()).put("result", ResourceStatusJson.json(changed.result()))
+                .done();
+    }
+
+    private static Json.Fields ofLife(String kind, NodeName node, Incarnation incarnation, Instant at) {
+        return fields(kind, at).put("node", node.value()).put("incarnation", incarnation.value());
     }
 
     private static Json.Obj asked(Command.Asked command) {

@@ -21,19 +21,26 @@ import org.quorate.model.Resource.Derived;
  *     of a configuration has it; only a snapshot of the state does
  */
 public record Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
-        List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults, List<FencingLevel> fencing,
-        Extras extras, Optional<Duration> foundDetection) {
+        List<NvSet> properties, Defaults defaults, List<FencingLevel> fencing, Extras extras,
+        Optional<Duration> foundDetection) {
 
     public static final Configuration EMPTY = new Configuration(List.of(), List.of(), List.of(), List.of(),
             List.of(), List.of());
+
+    /** The defaults of resources and of operations. */
+    public record Defaults(List<NvSet> resources, List<NvSet> operations) {
+
+        public Defaults {
+            resources = List.copyOf(resources);
+            operations = List.copyOf(operations);
+        }
+    }
 
     public Configuration {
         nodes = List.copyOf(nodes);
         resources = IndexedList.of(resources);
         constraints = IndexedList.of(constraints);
         properties = List.copyOf(properties);
-        rscDefaults = List.copyOf(rscDefaults);
-        opDefaults = List.copyOf(opDefaults);
         fencing = List.copyOf(fencing);
     }
 
@@ -45,8 +52,16 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     public Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
             List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults,
             List<FencingLevel> fencing, Extras extras) {
-        this(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing, extras,
+        this(nodes, resources, constraints, properties, new Defaults(rscDefaults, opDefaults), fencing, extras,
                 Optional.empty());
+    }
+
+    public List<NvSet> rscDefaults() {
+        return defaults.resources();
+    }
+
+    public List<NvSet> opDefaults() {
+        return defaults.operations();
     }
 
     private ResourceIndex index() {
@@ -163,47 +178,47 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     public Configuration withNodes(List<NodeEntry> changed) {
-        return new Configuration(changed, resources, constraints, properties, rscDefaults, opDefaults,
-                fencing, extras, foundDetection);
+        return new Configuration(changed, resources, constraints, properties, defaults, fencing, extras,
+                foundDetection);
     }
 
     public Configuration withResources(List<Resource> changed) {
-        return new Configuration(nodes, changed, constraints, properties, rscDefaults, opDefaults,
-                fencing, extras, foundDetection);
+        return new Configuration(nodes, changed, constraints, properties, defaults, fencing, extras,
+                foundDetection);
     }
 
     public Configuration withConstraints(List<Constraint> changed) {
-        return new Configuration(nodes, resources, changed, properties, rscDefaults, opDefaults,
-                fencing, extras, foundDetection);
+        return new Configuration(nodes, resources, changed, properties, defaults, fencing, extras,
+                foundDetection);
     }
 
     public Configuration withProperties(List<NvSet> changed) {
-        return new Configuration(nodes, resources, constraints, changed, rscDefaults, opDefaults,
-                fencing, extras, foundDetection);
+        return new Configuration(nodes, resources, constraints, changed, defaults, fencing, extras,
+                foundDetection);
     }
 
     public Configuration withRscDefaults(List<NvSet> changed) {
-        return new Configuration(nodes, resources, constraints, properties, changed, opDefaults,
+        return new Configuration(nodes, resources, constraints, properties, new Defaults(changed, opDefaults()),
                 fencing, extras, foundDetection);
     }
 
     public Configuration withOpDefaults(List<NvSet> changed) {
-        return new Configuration(nodes, resources, constraints, properties, rscDefaults, changed,
+        return new Configuration(nodes, resources, constraints, properties, new Defaults(rscDefaults(), changed),
                 fencing, extras, foundDetection);
     }
 
     public Configuration withFencing(List<FencingLevel> changed) {
-        return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, changed,
-                extras, foundDetection);
+        return new Configuration(nodes, resources, constraints, properties, defaults, changed, extras,
+                foundDetection);
     }
 
     public Configuration withExtras(Extras changed) {
-        return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing,
-                changed, foundDetection);
+        return new Configuration(nodes, resources, constraints, properties, defaults, fencing, changed,
+                foundDetection);
     }
 
     public Configuration withFoundDetection(Optional<Duration> changed) {
-        return new Configuration(nodes, resources, constraints, properties, rscDefaults, opDefaults, fencing,
-                extras, changed);
+        return new Configuration(nodes, resources, constraints, properties, defaults, fencing, extras,
+                changed);
     }
 }

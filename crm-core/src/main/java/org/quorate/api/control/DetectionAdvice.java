@@ -30,7 +30,7 @@ public final class DetectionAdvice {
                 + Durations.text(Timings.outlasting(worst)));
     }
 
-    /** Explains why takeovers are slower than the default's; empty unless the cluster has raised the value. */
+    /** Explains why takeovers are slower; empty unless the cluster has raised the value. */
     static Optional<String> ofRaised(Configuration configuration) {
         return configuration.foundDetection().map(found -> "failure-detection is " + Durations.text(found)
                 + ": the cluster has raised it from " + Durations.text(Timings.DEFAULT.failureDetection())

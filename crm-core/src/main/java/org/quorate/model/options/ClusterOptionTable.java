@@ -22,7 +22,7 @@ final class ClusterOptionTable {
     static final List<Option> ALL = List.of(
             new Option("failure-detection", List.of(),
                     new Time(Duration.ofMillis(200), Duration.ofSeconds(60)), "500ms",
-                    "How long a node may be silent before it is lost; while unset, it rises if daemons stall"),
+                    "How long a node may be silent before it is lost; if unset, it rises with stalls"),
             new Option("quorum-grace", List.of(), new Time(Duration.ZERO, Duration.ofMinutes(10)), "60s",
                     "How long a node without quorum keeps resources that are paused or need fencing"),
             new Option("two-node", List.of(), new Truth(), "",
