@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,7 @@ import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.AgreedState.Image;
+import org.quorate.membership.priority.Threads;
 import org.quorate.membership.setup.DurableFile;
 
 /**
@@ -74,14 +76,20 @@ final class Snapshots extends SimpleStateMachineStorage {
     private final class Writing {
 
         final FutureTask<Long> task;
-        final Thread thread;
+        final CountDownLatch ended = new CountDownLatch(1);
 
         Writing(SignedState.Earlier state) {
             task = new FutureTask<>(() -> write(state.at(), taker -> state.image().writeTo(part -> {
                 endIfAbandoned();
                 taker.accept(part);
             })));
-            thread = Thread.ofPlatform().name("snapshot").daemon().unstarted(task);
+        }
+
+        void start() {
+            Threads.start(Thread.ofPlatform().name("snapshot").daemon(), () -> {
+                task.run();
+                ended.countDown();
+            });
         }
 
         private void endIfAbandoned() {
@@ -118,7 +126,7 @@ final class Snapshots extends SimpleStateMachineStorage {
             isUnasked = false;
             boolean isLarge = last != null && last.getFile().getFileSize() > LARGE;
             waitUntil = System.nanoTime() + (isLarge ? 0 : MAX_APPLY_DELAY.toNanos());
-            writing.thread.start();
+            writing.start();
         }
         try {
             long index = writing.task.get(Math.max(0, waitUntil - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -150,7 +158,7 @@ final class Snapshots extends SimpleStateMachineStorage {
                 + (last == null ? 0 : last.getIndex() + last.getFile().getFileSize() / BYTES_PER_SPARED);
         Optional.of(at).filter(_ -> at.getIndex() >= due).flatMap(state).filter(one -> one.at().equals(at))
                 .map(Writing::new).ifPresent(begun -> {
-                    begun.thread.start();
+                    begun.start();
                     writing = begun;
                     isUnasked = true;
                 });
@@ -170,7 +178,7 @@ final class Snapshots extends SimpleStateMachineStorage {
         if (old != null) {
             old.task.cancel(false);
             try {
-                var _ = old.thread.join(END_LIMIT);
+                var _ = old.ended.await(END_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
