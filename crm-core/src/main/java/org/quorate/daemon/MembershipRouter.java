@@ -36,6 +36,7 @@ final class MembershipRouter {
     private final ReplicatedState replicated;
     private final HistoryStore history;
     private final Receivers to;
+    private final DetectionKeeper detection;
 
     /** Whether the lease was held at the last event. All events come from one thread. */
     private boolean isQuorate;
@@ -52,6 +53,8 @@ final class MembershipRouter {
         this.replicated = replicated;
         this.history = history;
         this.to = to;
+        detection = new DetectionKeeper(self, to.control(), to.loop().clock());
+        to.loop().tellOfLapses(detection::loopWasLate);
     }
 
     private void record(HistoryEvent.Kind kind, String text) {
@@ -83,6 +86,7 @@ final class MembershipRouter {
     }
 
     void route(MembershipEvent event) {
+        detection.heard(event);
         switch (event) {
             case MembershipEvent.LeaseHeld(var mine, var until, var lease) -> {
                 to.loop().offer(new NodeEvent.LeaseHeld(mine, until, lease));
@@ -109,6 +113,10 @@ final class MembershipRouter {
                 to.pair().update();
                 to.control().touch();
             }
+            case MembershipEvent.StoodStill(var length, _) ->
+                LOG.debug("the heartbeats stood still for {} ms", length.toMillis());
+            case MembershipEvent.NodeSilent silent when detection.awaitsRaise() ->
+                LOG.info("silent node={} is not declared lost before failure-detection rises", silent.node());
             case MembershipEvent.NodeSilent(var node, var incarnation, var silentFor) ->
                 to.dc().offer(new DcEvent.NodeSilent(node, incarnation, Collections.max(silentFor.values()),
                         SilenceText.of(silentFor)));

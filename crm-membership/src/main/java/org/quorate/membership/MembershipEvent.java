@@ -18,6 +18,14 @@ public sealed interface MembershipEvent {
     /** The lease has ended. This node must isolate its resources within B. */
     record LeaseEnded(Incarnation mine, String why) implements MembershipEvent {}
 
+    /**
+     * This node's heartbeats have not run for that long, which is over half of what a lease outlasts. It
+     * comes before the end of the lease that it causes. An outage of over {@link Hiccups#LONGEST} is not told.
+     *
+     * @param isWithoutLastingDc whether no lease would have outlasted it, at a time when no leader lasts
+     */
+    record StoodStill(Duration length, boolean isWithoutLastingDc) implements MembershipEvent {}
+
     /** A voter says that this incarnation is lost. It never becomes a member again. */
     record DeclaredLost(Incarnation mine) implements MembershipEvent {}
 

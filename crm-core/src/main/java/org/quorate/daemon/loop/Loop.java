@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.priority.RealTime;
 import org.quorate.model.ResourceId;
+import org.quorate.node.Delays;
 import org.quorate.node.Gathering;
 import org.quorate.node.LocalState;
 import org.quorate.node.NodeController;
@@ -20,6 +23,7 @@ import org.quorate.node.NodeEvent;
 import org.quorate.node.Now;
 import org.quorate.node.Stopgap;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.ownership.Owners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,11 +34,16 @@ import org.slf4j.LoggerFactory;
 public final class Loop implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
+    private static final long NO_RENEWAL = Long.MAX_VALUE;
+
     private final ReplicatedState replicated;
     private final Effects effects;
     private final BootClock clock;
     private final AtomicBoolean stateWaits = new AtomicBoolean();
     private final EventThread<News> thread;
+    /** When the oldest renewal came that the loop has not taken. */
+    private final AtomicLong renewalCameAt = new AtomicLong(NO_RENEWAL);
+    private volatile Consumer<Delays.Stall> lapses = _ -> {};
     private volatile LocalState local;
     private Gathering gathering = Gathering.NONE;
     /** When the last step has asked to be woken. */
@@ -66,8 +75,20 @@ public final class Loop implements AutoCloseable {
         thread.start();
     }
 
+    public BootClock clock() {
+        return clock;
+    }
+
+    /** Sets who hears that a renewal has reached the guardian too late. It must not block. */
+    public void tellOfLapses(Consumer<Delays.Stall> listener) {
+        lapses = listener;
+    }
+
     /** Queues an event. Thread-safe. */
     public void offer(NodeEvent event) {
+        if (event instanceof NodeEvent.LeaseHeld) {
+            renewalCameAt.compareAndSet(NO_RENEWAL, clock.nanos());
+        }
         thread.offer(new News.Heard(event));
     }
 
@@ -90,6 +111,8 @@ public final class Loop implements AutoCloseable {
         if (urgency() == ThreadPriority.NONE) {
             effects.precedence().claim();
         }
+        long cameAt = renewalCameAt.getAndSet(NO_RENEWAL);
+        long leaseEnd = local.lease().untilBootNanos();
         var events = new ArrayList<NodeEvent>();
         for (var each : news) {
             switch (each) {
@@ -110,8 +133,18 @@ public final class Loop implements AutoCloseable {
             }
         }
         handle(events);
+        noteLapse(cameAt, leaseEnd);
         if (thread.isIdle()) {
             effects.precedence().release();
+        }
+    }
+
+    /** The heartbeats can be punctual while a step over many resources takes longer than the lease. */
+    private void noteLapse(long cameAt, long leaseEnd) {
+        long now = clock.nanos();
+        if (cameAt < leaseEnd && now > leaseEnd
+                && now - leaseEnd > Owners.timings(local.cluster().configuration()).guarding().toNanos()) {
+            lapses.accept(new Delays.Stall(Duration.ofNanos(now - cameAt), now));
         }
     }
 

@@ -10,9 +10,9 @@ import java.time.Duration;
  * @param stoodAt when it last stood, or {@link Majority#NONE}
  * @param leaderSoughtAt when its leader last asked for a leader itself, or {@link Majority#NONE}
  */
-record Candidacy(int setbacks, long stoodAt, long leaderSoughtAt) {
+record Candidacy(int setbacks, long stoodAt, long leaderSoughtAt, Unrest unrest) {
 
-    static final Candidacy NONE = new Candidacy(0, Majority.NONE, Majority.NONE);
+    static final Candidacy NONE = new Candidacy(0, Majority.NONE, Majority.NONE, Unrest.NONE);
 
     /** How long the others leave a candidate alone, before any doubling. */
     static final Duration TURN = Duration.ofMillis(600);
@@ -21,19 +21,23 @@ record Candidacy(int setbacks, long stoodAt, long leaderSoughtAt) {
     private static final int MOST_DOUBLINGS = 4;
 
     Candidacy stood(long now) {
-        return new Candidacy(setbacks + 1, now, leaderSoughtAt);
+        return new Candidacy(setbacks + 1, now, leaderSoughtAt, unrest);
     }
 
     Candidacy resigned() {
-        return new Candidacy(setbacks + 1, stoodAt, leaderSoughtAt);
+        return new Candidacy(setbacks + 1, stoodAt, leaderSoughtAt, unrest);
     }
 
     Candidacy advanced() {
-        return new Candidacy(0, Majority.NONE, leaderSoughtAt);
+        return new Candidacy(0, Majority.NONE, leaderSoughtAt, unrest);
     }
 
     Candidacy withLeaderSoughtAt(long at) {
-        return new Candidacy(setbacks, stoodAt, at);
+        return new Candidacy(setbacks, stoodAt, at, unrest);
+    }
+
+    Candidacy with(Unrest next) {
+        return new Candidacy(setbacks, stoodAt, leaderSoughtAt, next);
     }
 
     /** When this voter's turn as a candidate ends; far in the past if it has not stood. */

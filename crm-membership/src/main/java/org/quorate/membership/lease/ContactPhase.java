@@ -27,8 +27,9 @@ final class ContactPhase {
     private static void resignWithoutMajority(HeartbeatStep step) {
         long asOf = Math.max(step.contact.majorityAsOf(step.standings()), step.detector.since());
         long last = Math.max(asOf, step.detector.gaveUpAt());
-        if (step.now - last < step.failureDetection()) {
-            step.wakeBy(last + step.failureDetection());
+        long patience = step.leaderTimings().failureDetection().toNanos();
+        if (step.now - last < patience) {
+            step.wakeBy(last + patience);
             return;
         }
         var silence = Duration.ofNanos(step.now - asOf);

@@ -35,7 +35,7 @@ final class DetectionPhase {
     /** The silence that this node asks about: a member's if it leads, otherwise the leader's. */
     private static Duration silence(HeartbeatStep step) {
         return step.detector.leadership() instanceof Leadership.Follows
-                ? step.timings().leaderSilence()
+                ? step.leaderTimings().leaderSilence()
                 : step.timings().failureDetection();
     }
 
@@ -93,7 +93,7 @@ final class DetectionPhase {
         if (!(step.detector.leadership() instanceof Leadership.Leads)) {
             // After a blackout, a new leader's first entry can come before its first heartbeat.
             return Math.max(lastHeardAt + silence(step).toNanos(),
-                    step.detector.since() + step.failureDetection());
+                    step.detector.since() + step.leaderTimings().failureDetection().toNanos());
         }
         long silentAt = lastHeardAt + step.failureDetection();
         long dueAt = Math.max(silentAt, step.contact.regainedAt() + AFTER_OUTAGE * step.failureDetection());

@@ -60,7 +60,7 @@ final class ElectionPhase {
     /** Asks the voters, and requests the election when it is this node's turn. */
     static void seek(HeartbeatStep step, HeartbeatEffect.StandForElection election) {
         var inquiry = asked(step);
-        var fresh = step.timings().failureDetection();
+        var fresh = step.leaderTimings().failureDetection();
         step.wakeBy(inquiry.nextAskAt());
         if (step.logEnd.equals(LogEnd.EMPTY) || !step.standings().voters().contains(step.self)
                 || inquiry.awaitsCandidate(CURRENT_FOR, step.now)

@@ -21,6 +21,7 @@ public final class HeartbeatCore {
     /** One step at {@code now}, in boottime nanoseconds. */
     public Step step(HeartbeatState state, HeartbeatEvent event, long now) {
         var step = new HeartbeatStep(self, timings, state, now);
+        LatenessPhase.measure(step);
         take(step, event);
         if (step.renewsEarly || now >= LeasePhase.renewalDue(step)) {
             LeasePhase.renew(step);
@@ -45,8 +46,10 @@ public final class HeartbeatCore {
                 step.applied = step.applied.with(applied);
             }
             case HeartbeatEvent.TokenAgreed(var index) -> step.applied = step.applied.withToken(index);
-            case HeartbeatEvent.LeadershipKnown(Leadership leadership) ->
+            case HeartbeatEvent.LeadershipKnown(Leadership leadership) -> {
+                LatenessPhase.led(step, leadership);
                 step.detector = step.detector.led(leadership, step.now);
+            }
             case HeartbeatEvent.LogGrew(var end) -> step.logEnd = end;
             case HeartbeatEvent.Watch(var members) ->
                 step.detector = step.detector.watching(members, step.now);

@@ -42,13 +42,16 @@ public record HeartbeatState(Holder holder, AppliedPosition applied, VoterBook b
     }
 
     /**
-     * The time until which this node may submit as leader: L after its last contact with a majority.
+     * The time until which this node may submit as leader: L after its last contact with a majority, or
+     * longer during {@link Unrest}.
      *
      * @param atSetUp the timings to use until the log provides some
      */
     public long contactUntil(Timings atSetUp) {
         long asOf = contact.majorityAsOf(applied.standings());
-        return asOf == Majority.NONE ? Lease.NONE : asOf + timings(atSetUp).lease().toNanos();
+        return asOf == Majority.NONE
+                ? Lease.NONE
+                : asOf + detector.candidacy().unrest().ofLeaders(timings(atSetUp), asOf).lease().toNanos();
     }
 
     /** The timings of the applied state, or those of the set-up if nothing is applied yet. */

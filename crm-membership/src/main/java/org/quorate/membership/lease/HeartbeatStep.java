@@ -59,6 +59,11 @@ final class HeartbeatStep {
         return standings().appliedIndex() < 0 ? atSetUp : standings().timings();
     }
 
+    /** The timings by which leaders are judged. They are longer while none lasts. */
+    Timings leaderTimings() {
+        return detector.candidacy().unrest().ofLeaders(timings(), now);
+    }
+
     long failureDetection() {
         return timings().failureDetection().toNanos();
     }
@@ -148,7 +153,7 @@ final class HeartbeatStep {
 
     private boolean isSilent(NodeName leader) {
         var silence = book.silentFor(new Owner(leader, Incarnation.NONE), now);
-        return silence >= timings().leaderSilence().toNanos();
+        return silence >= leaderTimings().leaderSilence().toNanos();
     }
 
     private void answer(NodeName node, Message.Renew renew) {

@@ -282,7 +282,7 @@ final class HostStep extends HostSite {
             }
             case MembershipEvent.NodeStalled _,MembershipEvent.ContactLost _ -> {
             }
-            case MembershipEvent.Notice _,MembershipEvent.LogFailed _ -> {
+            case MembershipEvent.Notice _,MembershipEvent.LogFailed _,MembershipEvent.StoodStill _ -> {
             }
         }
     }

@@ -323,7 +323,7 @@ public final class SimulatedDaemon implements SimulatedReplica.ReplicaHost, Site
                 performer.takeoverCleared(question);
                 witness.takeoverCleared(question);
             }
-            case MembershipEvent.ContactLost _,MembershipEvent.Notice _ ->
+            case MembershipEvent.ContactLost _,MembershipEvent.Notice _,MembershipEvent.StoodStill _ ->
                 machine.world().trace().add(machine, event::toString);
             case MembershipEvent.LogFailed _ ->
                 throw new IllegalStateException("log failures must be injected through logFailed");
