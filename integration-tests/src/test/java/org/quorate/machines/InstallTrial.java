@@ -17,7 +17,6 @@ class InstallTrial extends PackagedMachines {
     void thePackageRunsAServiceUnderSystemdWithItsOwnRuntime() throws IOException {
         hideCrmsh();
         typePage("start/install.md", "The first machine");
-        type("n1", SLOW);
 
         type("n1", "crm -w configure primitive vip ocf:quorate:IPaddr ip=10.77.0.100");
 

@@ -35,7 +35,6 @@ abstract class PackagedMachines {
     private static final Path CLONE = PACKAGES.resolveSibling("clone");
     static final List<String> MACHINES = List.of("n1", "n2");
     static final Duration STEP = Duration.ofMinutes(5);
-    static final String SLOW = "quorate configure property failure-detection=10s";
     private static final String OPTIONS = MachineNode.FOR_JAVA.getOrDefault("QUORATE_JAVA_OPTS", "");
 
     final ArrayDeque<String> tokens = new ArrayDeque<>();

@@ -41,7 +41,6 @@ class PackagesTrial extends PackagedMachines {
     void installsRebootsUpgradesAndIsRemoved() throws IOException {
         hideCrmsh();
         typePage("start/install.md", "The first machine");
-        type("n1", SLOW);
         typePage("start/install.md", "The others");
         typePage("start/install.md", "A first service");
         type("arb", "ping -c 1 -w 10 10.77.0.100");
@@ -79,7 +78,6 @@ class PackagesTrial extends PackagedMachines {
     void runsFromATarballInAnotherFolderAndFromAClone() throws IOException {
         var crm = "/srv/ha/quorate/bin/crm ";
         typePage("start/install.md", "Without packages");
-        type("n1", SLOW.replace("quorate ", crm));
         type("n2", crm + "cluster join 10.77.0.1 --token " + tokens.remove());
         type("n2", crm + "-w configure primitive vip ocf:quorate:IPaddr ip=10.77.0.100");
 
@@ -109,8 +107,9 @@ class PackagesTrial extends PackagedMachines {
                     + "quorated");
         }
         type("arb", "/opt/quorate/bin/crm cluster start");
-        awaitOutput("arb", "/opt/quorate/bin/crm " + SLOW.substring("quorate ".length()) + " && echo "
-                + "set", "set\n");
+        // The earlier release does not find its own value.
+        awaitOutput("arb", "/opt/quorate/bin/crm configure property failure-detection=10s && echo set",
+                "set\n");
         awaitOutput("arb", "/opt/quorate/bin/crm status", "3 of 3 nodes");
         type("arb", "/opt/quorate/bin/crm -F configure load update "
                 + "/opt/quorate/config-examples/web-vip/web-vip.crm");

@@ -37,8 +37,7 @@ class PairTrial extends DatabasePair {
         Files.writeString(file,
                 PowerSwitch.inThePairsExample()
                         + Files.readString(file)
-                        + "property fencing-action=off failure-detection=" + MysqlDrbd.DETECTION.toSeconds()
-                        + "s\n");
+                        + "property fencing-action=off\n");
         test.crm(node, "configure", "load", "update", example.writeTo(node).toString());
         mend();
     }

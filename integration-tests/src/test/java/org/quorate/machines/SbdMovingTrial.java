@@ -99,7 +99,7 @@ class SbdMovingTrial {
         for (var node : test.lab().nodes()) {
             QuoratedUnit.start(test, node);
         }
-        await(first, "quorate configure property failure-detection=7s");
+        await(first, "quorate cluster wait");
 
         typePage("From Pacemaker");
         typePage("With SBD");

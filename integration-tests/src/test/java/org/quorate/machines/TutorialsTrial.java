@@ -22,7 +22,6 @@ class TutorialsTrial extends PackagedMachines {
         hideCrmsh();
         typePage(WEB, "1. Install the software");
         typePage(WEB, "2. Make a cluster");
-        type("n1", SLOW);
         typePage(WEB, "3. Let the second machine join");
         typePage(WEB, "4. Describe the service");
         typePage(WEB, "5. Look at it");

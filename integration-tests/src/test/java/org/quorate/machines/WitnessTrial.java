@@ -37,7 +37,6 @@ class WitnessTrial extends DatabasePair {
         test.prepareWith(example::prepare);
         test.mend();
         var node = test.node("n1");
-        test.crm(node, "configure", "property", "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
         witness = LabWitness.open(test, kind);
         var added = witness.add().text();
         assertThat(added).contains("survives");
