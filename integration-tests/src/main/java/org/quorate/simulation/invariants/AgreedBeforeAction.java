@@ -12,7 +12,10 @@ import org.quorate.state.Command;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
 
-/** Every action on an at-most-one resource was agreed by a majority, and every action has a reason. */
+/**
+ * Every action on an at-most-one resource was agreed by a majority, unless a pair keeps it, and every
+ * action has a reason.
+ */
 public final class AgreedBeforeAction implements Invariant {
 
     private final Map<ActionId, Work> adopted = new HashMap<>();
@@ -29,11 +32,22 @@ public final class AgreedBeforeAction implements Invariant {
         }
     }
 
+    /** A node of a pair may look at or stop anything, and start what the newest log still has it own. */
+    private static boolean isKeptInPlace(Machine machine, AgentCall call) {
+        var log = machine.world().log().newest();
+        return log.voters().hasPairRules() && switch (call.action()) {
+            case MONITOR, STOP -> true;
+            case START -> log.resource(new ResourceId(call.resource())).owners().stream()
+                    .anyMatch(owner -> owner.node().equals(machine.name()));
+            default -> false;
+        };
+    }
+
     @Override
     public void begins(Machine machine, ActionId action, AgentCall call) {
         if (action.transition() >= World.FIRST_PRIVATE_TRANSITION) {
             var resource = new ResourceId(call.resource());
-            require(machine.world().claim(resource) == Claim.NOTHING,
+            require(machine.world().claim(resource) == Claim.NOTHING || isKeptInPlace(machine, call),
                     () -> machine + " runs " + call.action().word() + " " + resource + " without a majority");
             return;
         }
