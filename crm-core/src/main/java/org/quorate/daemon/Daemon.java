@@ -180,7 +180,7 @@ final class Daemon implements AutoCloseable {
                 new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses(),
                         executor.alerts()),
                 toLoop, effects.ended(), places, this::punctuality,
-                new Control.Alone(identity, pair, loop::served)), history);
+                new Control.Alone(identity, pair, loop::servedOrKept)), history);
         inbox.set(event -> {
             control.follow(event);
             loop.offer(event);
