@@ -47,7 +47,9 @@ class FencingNoticesTest {
             int exit = 0;
             if (next.get().work() instanceof Work.Run run) {
                 exit = run.expected().number();
-                heard.add(run.resource() + " " + run.node() + " " + words(run));
+                if (!run.isRecurring()) {
+                    heard.add(run.resource() + " " + run.node() + " " + words(run));
+                }
             } else if (next.get().work() instanceof Work.Fence) {
                 exit = fenceExit;
                 heard.add("fence");

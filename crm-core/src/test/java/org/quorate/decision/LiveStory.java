@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
+import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
@@ -102,7 +103,11 @@ final class LiveStory {
     /** The action succeeds. A probe finds nothing. */
     void end(Action action) {
         var result = Story.result(action, 0);
-        int exit = action.work() instanceof Run run && run.isProbe() ? 7 : 0;
+        int exit = switch (action.work()) {
+            case Run run when run.isProbe() -> 7;
+            case Run run when run.isRecurring() && run.role() == Role.PROMOTED -> 8;
+            default -> 0;
+        };
         apply(new Command.ActionResult(action.id(), result.node(), result.incarnation(),
                 new OpRecord(action.id(), exit, OpRecord.Status.DONE, now, Duration.ZERO, "", ""), now));
         if (action.work() instanceof Run run && (run.task() == Task.START || run.task() == Task.STOP)) {

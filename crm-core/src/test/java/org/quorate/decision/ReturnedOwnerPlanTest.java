@@ -40,7 +40,7 @@ class ReturnedOwnerPlanTest {
                 "colocation with inf: fs disks:Promoted", "order after Mandatory: disks:promote fs:start");
         story.set("n1", "master-disk", "10");
         story.set("n2", "master-disk", "5");
-        Settling.settle(story, run -> run.isProbe() ? 7 : 0);
+        Settling.settle(story, run -> run.expected().number());
         story.apply(Story.lost("n1", 1));
         play();
         assertThat(story.owners("disk")).contains("n1", "n2");

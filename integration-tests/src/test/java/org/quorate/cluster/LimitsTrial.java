@@ -118,7 +118,8 @@ class LimitsTrial {
     @Test
     void aLargeClusterIsBackedUp() throws IOException {
         for (int hundred = 0; hundred < 1000; hundred += 100) {
-            load(lines(hundred, hundred + 100, i -> "primitive p" + i + " ocf:quorate:Dummy"));
+            load(lines(hundred, hundred + 100,
+                    i -> "primitive p" + i + " ocf:quorate:Dummy op monitor interval=1h"));
         }
         test.await("all run", LOAD, () -> test.view().places().size() == 1000 && test.view().isSettled());
         long begun = System.nanoTime();
@@ -132,7 +133,7 @@ class LimitsTrial {
     @Test
     void nothingIsWritableByOthersUnderAnOpenUmask() throws IOException {
         test.crm(node, "cluster", "stop");
-        sh("rm -r /run/quorate && umask 000 && crm cluster start");
+        sh("find /run/quorate -xdev -mindepth 1 -delete && umask 000 && crm cluster start");
         load(WATCHED + "location here watched inf: n1\n");
         test.await("it runs", LOAD, () -> Files.exists(node.seenFromHere(Path.of("/run/watched"))));
 

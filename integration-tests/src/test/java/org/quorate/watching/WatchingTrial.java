@@ -141,7 +141,8 @@ class WatchingTrial {
             var node = test.node("n1");
             var file = node.disk().resolve("many.crm");
             Files.write(node.seenFromHere(file), IntStream.range(0, 1000)
-                    .mapToObj(number -> "primitive r" + number + " ocf:quorate:Dummy").toList());
+                    .mapToObj(number -> "primitive r" + number + " ocf:quorate:Dummy op monitor interval=1h")
+                    .toList());
             test.crm(node, "configure", "load", "update", file.toString());
             test.awaitView("all run", Duration.ofMinutes(5),
                     view -> view.isSettled() && view.places().size() > 1000);

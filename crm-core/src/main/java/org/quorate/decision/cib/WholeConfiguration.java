@@ -23,6 +23,7 @@ import org.quorate.model.Score;
 import org.quorate.model.edit.Layouts;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.validation.Validation;
+import org.quorate.rules.DefaultMonitors;
 import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
@@ -53,10 +54,14 @@ final class WholeConfiguration {
 
     private final Situation situation;
     private final Set<ResourceId> frozen;
+    /** A DC of an earlier release would cancel them. A cluster without graces keeps its old rules. */
+    private final boolean hasDefaultMonitors;
 
     private WholeConfiguration(Situation situation, Set<ResourceId> frozen) {
         this.situation = situation;
         this.frozen = frozen;
+        hasDefaultMonitors = situation.state().hasGraces()
+                && FeatureLevel.of(situation.state()) >= FeatureLevel.EVIDENCE;
     }
 
     /** @param frozen the resources to leave alone */
@@ -133,6 +138,10 @@ final class WholeConfiguration {
         var operations = new ArrayList<Operation>();
         whole.operations().stream().filter(operation -> !isForStopped(operation))
                 .forEach(operation -> operations.add(operation(whole, operation)));
+        if (hasDefaultMonitors) {
+            DefaultMonitors.of(situation.configuration(), whole)
+                    .forEach(operation -> operations.add(operation(whole, operation)));
+        }
         return new Resource.Primitive(whole.id(), whole.agent(), List.of(), meta, operations,
                 whole.utilization(), whole.extras());
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.membership.Timings;
 import org.quorate.model.Constraint;
+import org.quorate.model.NvSet;
+import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Score;
 import org.quorate.model.edit.ConfigurationEdit;
@@ -131,8 +134,11 @@ class RehearsalTest {
     }
 
     @Test
-    void aFailureWithoutAMonitorIsNotNoticed() {
-        var simulation = suppose(running(3, DISK), List.of(), new WhatIf.ResourceFailed("disk"));
+    void aFailureIsNotNoticedIfTheMonitorIsTurnedOff() {
+        var off = new Operation("monitor", new TreeMap<>(Map.of("interval", "10s", "enabled", "false")),
+                NvSet.of(Map.of()));
+        var simulation = suppose(running(3, DISK.withOperations(List.of(off))), List.of(),
+                new WhatIf.ResourceFailed("disk"));
 
         assertThat(words(simulation)).isEmpty();
         assertThat(simulation.plan().warnings()).singleElement().asString().contains("has no monitor");

@@ -1,11 +1,15 @@
 package org.quorate.crmsh.lint;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
+import org.quorate.model.Role;
+import org.quorate.rules.DefaultMonitors;
+import org.quorate.rules.EffectiveAttributes;
 
-/** Finds services without a monitor. The cluster would not notice when they fail. */
+/** Finds services without a monitor. They get a default one, unless theirs is turned off. */
 final class MonitorRules {
 
     private MonitorRules() {}
@@ -19,8 +23,12 @@ final class MonitorRules {
                     // Its operations are defined elsewhere.
                     || primitive.extras().element("operations").isPresent();
             if (!isMonitored && !primitive.isFenceDevice()) {
+                var effect = DefaultMonitors.areTurnedOff(configuration, primitive, Role.STARTED,
+                        new EffectiveAttributes(configuration, Instant.EPOCH))
+                                ? "its failure is never noticed"
+                                : "the cluster chooses one";
                 findings.add(new Problem("primitive " + primitive.id(),
-                        "has no monitor, so its failure is never noticed; add: op monitor interval=10s"));
+                        "has no monitor, so " + effect + "; add: op monitor interval=10s"));
             }
         }
         return findings;

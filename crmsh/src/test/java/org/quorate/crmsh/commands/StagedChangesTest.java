@@ -67,8 +67,8 @@ class StagedChangesTest extends ShellOnFakeDaemon {
     void showsEveryProblemAndWarningOfVerify() {
         assertThat(oneShot("configure verify")).isEqualTo(ExitStatus.REFUSED);
 
-        assertThat(screen.err).containsExactly("warning: odd", "warning: primitive a: has no monitor, so its "
-                + "failure is never noticed; add: op monitor interval=10s", "error: primitive a: bad");
+        assertThat(screen.err).containsExactly("warning: odd", "warning: primitive a: has no monitor, so the "
+                + "cluster chooses one; add: op monitor interval=10s", "error: primitive a: bad");
         assertThat(daemon.posted("/v1/verify")).containsExactly("{\"everywhere\":true}");
     }
 

@@ -225,7 +225,9 @@ class LintTest {
     @Test
     void findsResourcesWithoutAMonitor() {
         assertThat(lint("primitive web ocf:quorate:Dummy\nprimitive f stonith:fence_x params ip=10.0.0.1\n"))
-                .containsExactly("primitive web: has no monitor, so its failure is never noticed; add: "
+                .containsExactly("primitive web: has no monitor, so the cluster chooses one; add: "
                         + "op monitor interval=10s");
+        assertThat(lint("primitive web ocf:quorate:Dummy op monitor interval=10s enabled=false\n"))
+                .singleElement().asString().contains("its failure is never noticed");
     }
 }

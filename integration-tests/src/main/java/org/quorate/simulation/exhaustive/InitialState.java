@@ -206,14 +206,19 @@ final class InitialState {
     }
 
     private Command configuration() {
-        var operations = Stream.of("start", "stop", "monitor", "promote", "demote")
-                .map(InitialState::operation).toList();
+        boolean hasRoles = instance.owned() != Owned.STARTED;
+        // Recurring monitors change no owner, and would only multiply the states.
+        var operations = Stream.concat(
+                Stream.of("start", "stop", "monitor", "promote", "demote").limit(hasRoles ? 5 : 3)
+                        .map(InitialState::operation),
+                Stream.of(turnedOff("1s", "Started"), turnedOff("2s", "Promoted")).limit(hasRoles ? 2 : 1))
+                .toList();
         var db = new ResourceId("db");
         var edits = new ArrayList<ConfigurationEdit>();
         edits.add(new ConfigurationEdit.PutResource(new Resource.Primitive(db,
                 AgentName.parse("ocf:pacemaker:Dummy").orElseThrow(), List.of(), List.of(),
-                instance.owned() == Owned.STARTED ? operations.subList(0, 3) : operations)));
-        if (instance.owned() != Owned.STARTED) {
+                operations)));
+        if (hasRoles) {
             edits.addAll(promotable(db));
         }
         if (instance.isPair()) {
@@ -247,6 +252,10 @@ final class InitialState {
             edits.add(new ConfigurationEdit.SetMeta(db, "isolation", "fence"));
         }
         return edits;
+    }
+
+    private static Operation turnedOff(String interval, String role) {
+        return operation("monitor").with("interval", interval).with("role", role).with("enabled", "false");
     }
 
     private static Operation operation(String name) {
