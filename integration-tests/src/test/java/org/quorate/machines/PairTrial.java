@@ -10,7 +10,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.PowerSwitch;
-import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.MachineNode;
 
 /** {@code ./verify --pair RUNS}: the example {@code mysql-drbd-pair} with a power switch. */
