@@ -52,8 +52,8 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     public Configuration(List<NodeEntry> nodes, List<Resource> resources, List<Constraint> constraints,
             List<NvSet> properties, List<NvSet> rscDefaults, List<NvSet> opDefaults,
             List<FencingLevel> fencing, Extras extras) {
-        this(nodes, resources, constraints, properties, new Defaults(rscDefaults, opDefaults), fencing, extras,
-                Optional.empty());
+        this(nodes, resources, constraints, properties, new Defaults(rscDefaults, opDefaults), fencing,
+                extras, Optional.empty());
     }
 
     public List<NvSet> rscDefaults() {
@@ -198,13 +198,13 @@ public record Configuration(List<NodeEntry> nodes, List<Resource> resources, Lis
     }
 
     public Configuration withRscDefaults(List<NvSet> changed) {
-        return new Configuration(nodes, resources, constraints, properties, new Defaults(changed, opDefaults()),
-                fencing, extras, foundDetection);
+        return new Configuration(nodes, resources, constraints, properties,
+                new Defaults(changed, opDefaults()), fencing, extras, foundDetection);
     }
 
     public Configuration withOpDefaults(List<NvSet> changed) {
-        return new Configuration(nodes, resources, constraints, properties, new Defaults(rscDefaults(), changed),
-                fencing, extras, foundDetection);
+        return new Configuration(nodes, resources, constraints, properties,
+                new Defaults(rscDefaults(), changed), fencing, extras, foundDetection);
     }
 
     public Configuration withFencing(List<FencingLevel> changed) {

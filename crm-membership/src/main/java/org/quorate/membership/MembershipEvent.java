@@ -20,7 +20,7 @@ public sealed interface MembershipEvent {
 
     /**
      * This node's heartbeats have not run for that long, which is over half of what a lease outlasts. It
-     * comes before the end of the lease that it causes. An outage of over {@link Hiccups#LONGEST} is not told.
+     * comes before the end of the lease that it causes. One of over {@link Hiccups#LONGEST} is not told.
      *
      * @param isWithoutLastingDc whether no lease would have outlasted it, at a time when no leader lasts
      */

@@ -4,9 +4,10 @@ import java.time.Duration;
 import org.quorate.membership.Timings;
 
 /**
- * Makes a node more patient with leaders while none lasts. Daemons that are always late would otherwise depose
- * each other before one could commit a longer failure detection. These times carry no safety, because votes
- * and majorities still decide. A punctual node whose leaders die gains no patience, so its failovers stay fast.
+ * Makes a node more patient with leaders while none lasts. Daemons that are always late would otherwise
+ * depose each other before one could commit a longer failure detection. These times carry no safety, because
+ * votes and majorities still decide. A punctual node whose leaders die gains no patience, so its failovers
+ * stay fast.
  *
  * @param falls how many leaderships in a row have ended within {@link #LASTING} of the one before
  * @param fellAt when the last of them ended, or {@link Majority#NONE}
