@@ -78,7 +78,7 @@ class VerdictOfReturnsTest {
     @CsvSource({"Started, db is stopping on n1", "Stopped, ''"})
     void aServiceThatShouldRunIsNotHealthyOnceItsStopHasBegun(String role, String problem) {
         var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
-                .ran(Story.start("n1", 1, "db"), 0)
+                .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 0)
                 .crm("primitive db ocf:quorate:Dummy meta target-role=" + role);
         story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
 
