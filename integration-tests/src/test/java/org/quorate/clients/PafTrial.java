@@ -72,6 +72,10 @@ class PafTrial {
             must(test.node(name), "sh", "-c", script, "sh", name, programs, first.address());
         }
         control(first, "stop");
+        for (var node : test.lab().nodes()) {
+            must(node, "sh", "-c", "cat \"$0\" >>" + DATA + "/postgresql.conf", ClusterUnderTest.HOME
+                    .resolve("config-examples/postgresql-paf/synchronous.conf").toString());
+        }
     }
 
     private void control(LabNode node, String action) throws IOException {
