@@ -13,7 +13,7 @@ class ReplicasIT {
     void noAcknowledgedRowIsLostUnasked() throws IOException {
         try (var site = new RecipeSite(Recipe.POSTGRESQL)) {
             site.setUp("crm configure property failure-detection=2s");
-            new ReplicaEvents(site).playAll();
+            new ReplicaEvents(Recipe.POSTGRESQL, site).playLosses();
         }
     }
 }

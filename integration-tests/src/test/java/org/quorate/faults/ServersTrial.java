@@ -22,8 +22,8 @@ class ServersTrial {
         try (var site = new RecipeSite(recipe)) {
             site.setUp();
             new RecipeEvents(recipe, site).playAll();
-            if (recipe == Recipe.POSTGRESQL || recipe == Recipe.MARIADB) {
-                new ReplicaEvents(site).playAll();
+            if (recipe == Recipe.POSTGRESQL || recipe == Recipe.MARIADB || recipe == Recipe.REDIS) {
+                new ReplicaEvents(recipe, site).playAll();
             }
         }
     }

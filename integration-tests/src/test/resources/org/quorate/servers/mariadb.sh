@@ -1,6 +1,7 @@
 # config-examples/mariadb in the lab.
 # shellcheck shell=sh
-# shellcheck disable=SC2154  # site.sh sets them
+# shellcheck disable=SC2034,SC2154  # shared with site.sh
+data=/var/lib/mysql program=mariadbd
 remote="--no-defaults --host=$address --user=shop --password=shop --connect-timeout=1 -sNn shop"
 
 sql() { mariadb -sN -e "$1"; }
@@ -31,4 +32,14 @@ is_whole() { is_shared && has_rows "$1"; }
 kill_server() { pkill -KILL -x mariadbd; }
 write_unacknowledged() { ! timeout 1 mariadb -e 'insert into shop.written values (-1, null)'; }
 was_rewound() { [ "$(sql 'select min(n) from shop.written')" = 1 ]; }
-lose_data() { pkill -STOP -x mariadbd && rm -rf /var/lib/mysql && kill_server; }
+write_stray() { sql 'delete from shop.written where n = 1'; }
+install_anew() { rm -rf "$data" && install_package; }
+give_root_a_password() { sql "alter user root@localhost identified by 'pine'"; }
+take_the_password_back() { mariadb -ppine -e 'alter user root@localhost identified via unix_socket'; }
+
+refuse_agent() {
+    sql "grant all on *.* to keeper@localhost identified by 'keeper' with grant option;
+        alter user root@localhost, mysql@localhost account lock"
+}
+
+admit_agent() { mariadb -ukeeper -pkeeper -e 'alter user root@localhost, mysql@localhost account unlock'; }

@@ -1,7 +1,9 @@
 # config-examples/postgresql in the lab.
 # shellcheck shell=sh
-# shellcheck disable=SC2154  # site.sh sets them
+# shellcheck disable=SC2034,SC2154  # shared with site.sh
 bin=$(find /usr/lib/postgresql/*/bin -maxdepth 0 | tail -n 1)
+version=${bin%/bin}
+data=/var/lib/postgresql/${version##*/}/main program=postgres
 remote="host=$address user=shop password=shop dbname=postgres connect_timeout=2"
 
 sql() { (cd / && setpriv --reuid postgres "$bin/psql" -XqAt -v ON_ERROR_STOP=1 -c "$1"); }
@@ -14,7 +16,6 @@ boot() {
 install_package() {
     rm -rf /etc/postgresql/*
     install -d -o postgres /var/lib/postgresql /var/log/postgresql
-    version=${bin%/bin}
     pg_createcluster "${version##*/}" main -- --no-sync
 }
 
@@ -32,4 +33,10 @@ is_whole() { is_shared && [ "$(sql "select count(*) from written where n between
 kill_server() { pkill -KILL -o -x postgres; }
 write_unacknowledged() { sql 'set synchronous_commit = local; insert into written values (-1)'; }
 was_rewound() { [ "$(sql 'select min(n) from written')" = 1 ] && grep pg_rewind /var/lib/postgresql/*/main/backup_label.old; }
-lose_data() { pkill -STOP -x postgres && rm -rf /var/lib/postgresql/*/main && pkill -KILL -x postgres; }
+write_stray() { sql 'select pg_promote()' && sql 'delete from written where n = 1'; }
+install_anew() { rm -rf "$data" && install -d -o postgres "$data" && setpriv --reuid postgres "$bin/initdb" -N "$data"; }
+rule_for_postgres() {
+    sed -i "/^local *all *postgres /s/[^ ]*\$/$1/" /etc/postgresql/*/main/pg_hba.conf && pkill -HUP -o -x postgres
+}
+refuse_agent() { rule_for_postgres scram-sha-256; }
+admit_agent() { rule_for_postgres peer; }

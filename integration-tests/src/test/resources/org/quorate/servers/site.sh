@@ -4,6 +4,10 @@
 #   kill_server
 #   write WRITER     runs that text of writer.pl
 #   rows             prints all rows through the address
+# That of a server with replicas sets $data and $program, and adds:
+#   write_unacknowledged, was_rewound
+#   write_stray      deletes row 1 on a replica
+#   refuse_agent, admit_agent
 # shellcheck shell=sh
 # shellcheck disable=SC2034,SC2317
 set -e
@@ -23,6 +27,7 @@ own_folders() {
     mount -t tmpfs tmp /var/tmp
     printf '%s\n' '127.0.0.1 localhost' '10.77.0.1 n1' '10.77.0.2 n2' '10.77.0.3 n3' >/etc/hosts
     echo 'hosts: files' >/etc/nsswitch.conf
+    [ ! -e /var/lib/earlier ] || { rm -rf "${data:?}" && mv /var/lib/earlier "$data"; }
 }
 
 trace() { # QUESTION YES CLIENT...
@@ -33,8 +38,19 @@ trace() { # QUESTION YES CLIENT...
 is_shared() {
     attrd_updater -Q -A -n data-position-db-server | cut -d '"' -f 6 | cut -d : -f 1,3 | sort | tr '\n' ' ' |
         tee /dev/stderr | grep -qx '\([0-9]*\):replica \1:replica \1:shared ' &&
-        crm_attribute -p db-server -G -q
+        crm_attribute -p db-server -G -q | grep -x '[0-9]\+'
 }
+
+# At the next boot the server's disk has lost all that is written from now on.
+stop_syncing() {
+    pkill -STOP -x "${program:?}"
+    cp -a "$data" /var/lib/earlier
+    pkill -CONT -x "$program"
+}
+
+lose_data() { pkill -STOP -x "$program" && rm -rf "$data" && pkill -KILL -x "$program"; }
+kept() { find "${data%/*}" -maxdepth 1 -path "$data.*"; }
+drop_kept() { rm -rf "$data".ahead-* "$data".diverged*; }
 
 boot() { own_folders; }
 before_the_page() { :; }

@@ -105,9 +105,9 @@ public final class Wizards {
             replicated("mariadb", "MariaDB"), mysqlOnDrbd(), nfsOnDrbd(),
             webServer("nginx", "nginx", "/etc/nginx/nginx.conf"), replicated("postgresql", "PostgreSQL"),
             new Wizard("redis", "Redis with replicas, and an address on the primary", prepared("redis"),
-                    List.of(ID, IP, NETMASK, NIC),
-                    "primitive {id}-server ocf:heartbeat:redis params wait_last_known_master=true"
-                            + REPLICAS),
+                    List.of(ID, IP, NETMASK, NIC,
+                            optional("first", "", "the node whose data counts, if several have keys")),
+                    "primitive {id}-server ocf:quorate:Redis params first={first}" + REPLICAS),
             new Wizard("systemd-web", "A server that systemd runs, such as nginx, with an address",
                     "The unit is installed on every node, does not start at boot, and keeps no data.",
                     List.of(ID, IP, optional("unit", "nginx", "the name of the unit"), NETMASK, NIC),
