@@ -136,13 +136,13 @@ public final class AgentBench implements AutoCloseable {
      */
     public int kill(String resource) {
         var pids = processes.find(resource);
-        int killed = processes.kill(resource);
+        processes.kill(resource);
         long deadline = System.nanoTime() + REAP_LIMIT.toNanos();
         while (pids.stream().anyMatch(pid -> ProcessTable.stat(pid).isPresent())
                 && System.nanoTime() < deadline && run.pause(POLL)) {
             // Wait for their new parent to reap them.
         }
-        return killed;
+        return pids.size();
     }
 
     /** The resource's processes that still run after a short wait, each as {@code PID (NAME)}. */

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -28,21 +29,21 @@ import org.quorate.executor.fencing.FenceAttempts;
 import org.quorate.executor.fencing.ProcessFenceRunner;
 import org.quorate.executor.fencing.RegisteredDevices;
 import org.quorate.executor.fencing.Unfencing;
-import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.folders.ExecutorSettings.Tracking;
 import org.quorate.executor.folders.OutputFolder;
 import org.quorate.executor.isolation.Confinement;
 import org.quorate.executor.isolation.EscapedServices;
-import org.quorate.executor.isolation.GuardianProgram;
-import org.quorate.executor.isolation.GuardianRequests;
-import org.quorate.executor.isolation.PauseRecords;
+import org.quorate.executor.isolation.HeldProcesses;
+import org.quorate.executor.isolation.LeftProcesses;
 import org.quorate.executor.isolation.Pauses;
 import org.quorate.executor.isolation.ResourceProcesses;
 import org.quorate.executor.launch.AgentLauncher;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.executor.launch.InstalledAgents;
+import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.operations.LocalChecks;
+import org.quorate.executor.operations.MountedDevices;
 import org.quorate.executor.operations.Operations;
 import org.quorate.executor.operations.Reloads;
 import org.quorate.executor.operations.ScriptChecks;
@@ -112,18 +113,18 @@ public final class LocalExecutor implements AutoCloseable {
         var attempts = new FenceAttempts(launcher, catalog);
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
-        pauses = new Pauses(guarding(settings), cgroups, traces, new Resumes());
+        pauses = new Pauses(Pauses.Guarding.of(settings), cgroups, traces, new Resumes());
         var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
                 new Unfencing(settings.devices(), attempts), units,
-                new LocalChecks(settings.folders().agentState(), new ScriptChecks(launcher),
-                        (attribute, value) -> bulletin.get().say(attribute, value)));
-        escapes = new EscapedServices(processes, traces, settings.operations());
+                new LocalChecks(settings.folders().agentState(), new ScriptChecks(launcher), this::say));
+        var held = new HeldProcesses(processes, units.held(), settings);
+        var mounts = new MountedDevices(launcher);
+        var thorough = new LeftProcesses(held, (call, run) -> mounts.run(call, run, agents));
+        escapes = new EscapedServices(held, traces, mounts, launcher.files(), this::say);
         confinement = new Confinement(settings.folders().run(), cgroups, processes, traces, escapes);
-        operations = new TimedOperations(InstantSource.system(), (call, run) -> perform(call, run, agents));
+        operations = new TimedOperations(InstantSource.system(), (call, run) -> perform(call, run, thorough));
         monitors = new RecurringMonitors(operations, jobs, timer,
-                call -> launcher.files().isUnit(call.agent())
-                        ? units.mainProcess(call)
-                        : processes.leaders(call.resource()),
+                call -> watched(call, held),
                 reports.monitors());
         runner = new ProcessAgentRunner(new Reloads(operations, catalog, timer), jobs, monitors, traces,
                 reports.operations());
@@ -136,17 +137,19 @@ public final class LocalExecutor implements AutoCloseable {
 
     private AgentOutcome perform(AgentCall call, AgentRun run, Operations agents) {
         precedence.giveWay();
-        return confinement.watch(call, () -> {
-            var outcome = pauses.run(call, run, agents);
-            escapes.ended(call, outcome);
-            return outcome;
-        });
+        return confinement.watch(call,
+                () -> escapes.run(call, run, (one, itsRun) -> pauses.run(one, itsRun, agents)));
     }
 
-    private static Pauses.Guarding guarding(ExecutorSettings settings) throws IOException {
-        var closings = Closings.afterAnotherDaemon(settings.folders().run());
-        return new Pauses.Guarding(PauseRecords.in(settings.folders().run()), closings,
-                new GuardianRequests(closings, GuardianProgram.of(settings)));
+    /** The processes whose end makes the resource's monitor run. */
+    private List<Long> watched(AgentCall call, HeldProcesses held) {
+        return launcher.files().isUnit(call.agent())
+                ? units.mainProcess(call)
+                : held.leaders(call.resource()).stream().map(ProcessTable.Stat::pid).toList();
+    }
+
+    private void say(String attribute, String value) {
+        bulletin.get().say(attribute, value);
     }
 
     /**
@@ -272,6 +275,7 @@ public final class LocalExecutor implements AutoCloseable {
         monitors.cancelAll();
         runner.cancelAll();
         fencing.cancelAll();
+        escapes.close();
         units.close();
         alerts.close();
         cgroups.removeEmpty();

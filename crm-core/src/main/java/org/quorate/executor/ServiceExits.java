@@ -32,7 +32,7 @@ final class ServiceExits implements AutoCloseable {
     /** The watched pids of each resource; empty if it has no processes. */
     private final Map<String, Set<Long>> resources = new ConcurrentHashMap<>();
     private final Map<Long, String> owners = new ConcurrentHashMap<>();
-    /** When each resource's last extra monitor was triggered, by {@link System#nanoTime}. */
+    /** When each resource's last extra monitor was or will be triggered, by {@link System#nanoTime}. */
     private final Map<String, Long> asked = new ConcurrentHashMap<>();
 
     /** @param ended receives the resource id; must return quickly */
@@ -81,18 +81,22 @@ final class ServiceExits implements AutoCloseable {
         forget(resource);
         long now = System.nanoTime();
         var before = asked.get(resource);
-        if (before == null || now - before >= PAUSE.toNanos()) {
-            asked.put(resource, now);
-            Thread.ofVirtual().name("exit-" + resource).start(() -> {
-                awaitReaped(pid);
-                ended.accept(resource);
-            });
+        if (before != null && before - now > 0) {
+            return;
         }
+        // An end soon after the last one is looked at late, because it may be that of a restart by hand.
+        long due = before == null || now - before >= PAUSE.toNanos() ? now : before + PAUSE.toNanos();
+        asked.put(resource, due);
+        Thread.ofVirtual().name("exit-" + resource).start(() -> {
+            awaitReaped(pid, due);
+            ended.accept(resource);
+        });
     }
 
-    private static void awaitReaped(long pid) {
+    private static void awaitReaped(long pid, long due) {
         long until = System.nanoTime() + REAP_LIMIT.toNanos();
         try {
+            Thread.sleep(Duration.ofNanos(due - System.nanoTime()));
             while (ProcessTable.stat(pid).isPresent() && System.nanoTime() - until < 0) {
                 Thread.sleep(Duration.ofMillis(1));
             }

@@ -31,6 +31,11 @@ public final class KillableAgents {
     private static final Set<String> PAUSABLE = Set.of("IPaddr", "IPaddr2", "IPv6addr", "anything", "Dummy",
             "Delay", "nginx", "apache", "haproxy", "named", "varnish", "tomcat", "jboss", "Squid", "pound");
 
+    /** Our other agents keep their state in the kernel, in a cloud or in a file. */
+    private static final Set<String> OUR_SERVERS = Set.of("anything", "PostgreSQL", "MariaDB", "Bfd",
+            "AzureProbe");
+    private static final Set<String> ANY_PROGRAM = Set.of("anything", "tomcat", "jboss");
+
     /** With this parameter, systemd starts tomcat, so it is not a child of its agent. */
     private static final String BY_SYSTEMD = "force_systemd";
 
@@ -60,7 +65,31 @@ public final class KillableAgents {
     /** Whether a running resource of this agent always has a process. */
     public static boolean runsAProcess(AgentName agent) {
         return why(agent).equals(Optional.of(Why.PROCESS))
-                && (!agent.provider().equals("quorate") || agent.type().equals("anything"));
+                && (!agent.provider().equals("quorate") || OUR_SERVERS.contains(agent.type()));
+    }
+
+    /** Whether its service is a process, or may be one because the agent is unknown. */
+    public static boolean mayRunAProcess(AgentName agent) {
+        return runsAProcess(agent) || (why(agent).isEmpty() && !agent.standard().equals("stonith"));
+    }
+
+    /** Whether the operator chooses what it runs. That may mount a disk, or start a container. */
+    public static boolean runsAnyProgram(AgentName agent) {
+        return mayRunAProcess(agent) && (why(agent).isEmpty() || ANY_PROGRAM.contains(agent.type()));
+    }
+
+    /** Whether a resource with these meta-attributes counts as ended once its processes are killed. */
+    public static boolean hasProcessesToKill(AgentName agent, Map<String, String> meta) {
+        return switch (meta.getOrDefault("isolation", "")) {
+            case "kill" -> mayRunAProcess(agent);
+            case "fence", "watchdog" -> false;
+            default -> runsAProcess(agent);
+        };
+    }
+
+    /** The node attribute that says why killing would not end the resource there, and what to do. */
+    public static String doubtAttribute(String resource) {
+        return "unkillable-" + resource.replace(':', '_');
     }
 
     private static boolean isStartedBySystemd(Primitive resource) {

@@ -90,6 +90,21 @@ class AnythingTest {
     }
 
     @Test
+    void endsTheWorkerOfAProgramThatHasDied() throws IOException {
+        var worker = node.state().resolve("worker");
+        var parent = "cmdline_options=-c \"sleep 1000 & echo \\$! >" + worker + "; wait\"";
+        node.agent("anything", "start", "binfile=/bin/sh", parent);
+        await().until(() -> Files.exists(worker) && Files.size(worker) > 0);
+        var pid = pid();
+        node.run("kill -9 " + pid);
+        await().until(() -> !runs(pid));
+
+        assertThat(node.agent("anything", "stop", "binfile=/bin/sh", parent).status()).isZero();
+
+        await().until(() -> !runs(Files.readString(worker).strip()));
+    }
+
+    @Test
     void killsAProgramThatWillNotStop() throws IOException {
         var deaf = "cmdline_options=-c \"trap : TERM; while :; do sleep 0.1; done\"";
         assertThat(node.agent("anything", "start", "binfile=/bin/sh", deaf).status()).isZero();

@@ -4,12 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
+import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
+import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.ownership.Graces;
 
@@ -36,13 +39,18 @@ public final class GraceNotes {
                 notes.add(node + " is away and may still run " + names(graced) + "; it has a grace of "
                         + Graces.next(state, node).map(Durations::text).orElseThrow() + " to come back");
             }
-            if (!escaped.isEmpty()) {
-                notes.add("killing would not end " + names(escaped) + " on " + node + ", so a takeover needs "
-                        + "fencing; let the cluster start it: crm resource restart "
-                        + escaped.first().resource());
-            }
+            escaped.forEach(id -> notes.add(ofEscaped(id, node, status)));
         });
         return notes;
+    }
+
+    /** The node tells the reason a moment after the fact, and one of an earlier release tells none. */
+    private static String ofEscaped(ResourceId id, NodeName node, NodeStatus status) {
+        var why = status.attributes().get(KillableAgents.doubtAttribute(id.value()));
+        return "a takeover of " + id + " needs fencing, because killing would not end it on " + node
+                + (why == null
+                        ? "; let the cluster start it: crm resource restart " + id.resource()
+                        : ": " + why);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.quorate.daemon.loop;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -53,12 +54,15 @@ public final class Endings {
     }
 
     private boolean endsByKilling(String resource) {
+        return !executor.escapes().has(resource) && isKillable(new ResourceId(resource)).orElse(false);
+    }
+
+    /** What the configuration says; empty if it no longer has the resource. */
+    private Optional<Boolean> isKillable(ResourceId resource) {
         var now = state.get();
         var effective = new EffectiveAttributes(now.configuration(), Instant.now());
-        return !executor.escapes().has(resource) && now.definition(new ResourceId(resource))
-                .filter(primitive -> primitive.isFenceDevice()
-                        || KillableAgents.isKillable(primitive, effective.options(primitive)))
-                .isPresent();
+        return now.definition(resource).map(primitive -> primitive.isFenceDevice()
+                || KillableAgents.isKillable(primitive, effective.options(primitive)));
     }
 
     /** Answers on another thread, because arming the watchdog takes a while. */
@@ -89,16 +93,13 @@ public final class Endings {
         if (!hasDeadline(orders.get(), resource)) {
             return false;
         }
-        boolean hasEscaped = executor.escapes().look(resource.value());
+        var doubt = executor.escapes().prove(resource.value(), isKillable(resource).orElse(true));
         executor.confinement().keep(resource.value());
         if (need(resource.value()) != NeedsReset.NEVER) {
             return !arm(resource);
         }
-        if (hasEscaped) {
-            LOG.warn("none of the processes of {} is tracked, so a takeover needs fencing; let the cluster "
-                    + "start it: crm resource restart {}", resource, resource.resource());
-        }
-        return hasEscaped;
+        doubt.ifPresent(found -> LOG.warn("killing would not end {}, because {}", resource, found.text()));
+        return doubt.isPresent();
     }
 
     private boolean arm(ResourceId resource) {

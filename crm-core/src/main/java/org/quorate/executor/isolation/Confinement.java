@@ -79,8 +79,10 @@ public final class Confinement {
             var outcome = agent.get();
             traces.recordServices(resource);
             noteAncestors(resource);
-            moveIn(resource, counters.map(PidCounters::newerPids).orElse(_ -> true));
-            keep(resource);
+            if (!escapes.has(resource)) {
+                moveIn(resource, counters.map(PidCounters::newerPids).orElse(_ -> true));
+                keep(resource);
+            }
             return outcome;
         }
         var outcome = agent.get();
@@ -108,7 +110,8 @@ public final class Confinement {
 
     /** Searches if a tracked process is outside, as after a late login or a restart by hand. */
     public void keep(String resource) {
-        if (!isWanted(resource)) {
+        // What a kill does not end anyway may be another supervisor's, which must keep track of it.
+        if (!isWanted(resource) || escapes.has(resource)) {
             return;
         }
         var noted = ancestors.get(resource);

@@ -14,6 +14,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.Closings.How;
 import org.quorate.executor.folders.Closings.Mark;
+import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.executor.operations.Operations;
 import org.quorate.executor.tracking.ResourceCgroups;
@@ -59,7 +60,14 @@ public final class Pauses {
     }
 
     /** The files that the daemon shares with the guardian, and the way to ask it. */
-    public record Guarding(PauseRecords records, Closings closings, GuardianRequests requests) {}
+    public record Guarding(PauseRecords records, Closings closings, GuardianRequests requests) {
+
+        public static Guarding of(ExecutorSettings settings) throws IOException {
+            var closings = Closings.afterAnotherDaemon(settings.folders().run());
+            return new Guarding(PauseRecords.in(settings.folders().run()), closings,
+                    new GuardianRequests(closings, GuardianProgram.of(settings)));
+        }
+    }
 
     /** A resume that waits for the resource's start. */
     private record Resuming(AgentRun start, Consumer<Boolean> runs) {}

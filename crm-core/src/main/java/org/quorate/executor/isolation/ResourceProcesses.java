@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.quorate.executor.launch.Keeper;
 import org.quorate.executor.linux.Posix;
 import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.linux.ProcessTable.Stat;
@@ -51,18 +52,27 @@ public final class ResourceProcesses {
         return cgroups.killAll() + kill(_ -> true);
     }
 
-    /** The pids of a resource's processes. */
+    /** The pids of a resource's processes, without its keeper. */
     public List<Long> find(String resource) {
         var found = new HashSet<>(cgroups.processes(resource));
         members(resource::equals, Set.of()).forEach(stat -> found.add(stat.pid()));
-        return found.stream().sorted().toList();
+        return found.stream().filter(pid -> !Keeper.is(pid)).sorted().toList();
+    }
+
+    /** The pids in its control group and its pid files. Only a node without groups searches all processes. */
+    Set<Long> members(String resource) {
+        var pids = new HashSet<>(cgroups.folder().isPresent() ? cgroups.processes(resource) : find(resource));
+        pids.addAll(traces.detached(resource));
+        return pids;
     }
 
     /** Any process of the resource that passes the test. All processes are searched only as a last resort. */
     Optional<Stat> any(String resource, Predicate<Stat> test) {
+        var isOfService = test.and(stat -> !Keeper.is(stat.pid()));
         return Stream.concat(traces.detached(resource).stream(), cgroups.processes(resource).stream())
-                .flatMap(pid -> ProcessTable.stat(pid).stream()).filter(stat -> !stat.isZombie()).filter(test)
-                .findFirst().or(() -> members(resource::equals, Set.of()).stream().filter(test).findFirst());
+                .flatMap(pid -> ProcessTable.stat(pid).stream()).filter(stat -> !stat.isZombie())
+                .filter(isOfService).findFirst()
+                .or(() -> members(resource::equals, Set.of()).stream().filter(isOfService).findFirst());
     }
 
     /**
@@ -76,18 +86,33 @@ public final class ResourceProcesses {
         var own = new HashSet<>(known);
         own.addAll(inside);
         return members(scan, resource::equals, own).stream().map(Stat::pid)
-                .filter(pid -> !inside.contains(pid) && isRunning(pid)).toList();
+                .filter(pid -> !inside.contains(pid) && isRunning(pid) && !isInAContainer(pid)).toList();
+    }
+
+    /** Podman's containers descend from their caller. A move would take their limits from them. */
+    private static boolean isInAContainer(long pid) {
+        return ProcessTable.groups(pid).contains("libpod")
+                && !ProcessTable.groups(ProcessHandle.current().pid()).contains("libpod");
     }
 
     private static boolean isRunning(long pid) {
         return ProcessTable.stat(pid).filter(stat -> !stat.isZombie()).isPresent();
     }
 
-    /** The resource's top-level processes: those whose parent does not belong to it. */
+    /** The resource's top-level processes: those whose parent is its keeper, or does not belong to it. */
     public List<Long> leaders(String resource) {
         var all = cgroups.folder().isPresent() ? cgroups.processes(resource) : marked.of(resource);
         var pids = new HashSet<>(all);
         pids.addAll(traces.detached(resource));
+        for (long keeper : topLevel(pids).stream().filter(Keeper::is).toList()) {
+            pids.remove(keeper);
+            ProcessTable.children(keeper).forEach(pids::add);
+        }
+        return topLevel(pids);
+    }
+
+    /** The running ones among these whose parent is not among them. */
+    static List<Long> topLevel(Set<Long> pids) {
         return pids.stream().flatMap(pid -> ProcessTable.stat(pid).stream())
                 .filter(stat -> !stat.isZombie() && !pids.contains(stat.parent())).map(Stat::pid).toList();
     }

@@ -115,7 +115,7 @@ public final class AgentLauncher {
         }
         var command = new ArrayList<>(List.of(file.toString()));
         command.addAll(arguments);
-        var spawn = new AgentProcess.Spawn(command, environment.of(call), "");
+        var spawn = Keeper.above(new AgentProcess.Spawn(command, environment.of(call), ""), call, settings);
         return switch (launch(spawn, call.timeout(), run, AgentOutput.KEPT)) {
             case Ended.Ran(AgentProcess.End.Exited(int status), var out, var error) -> {
                 var outcome = exited(call, status, out, error);

@@ -1,5 +1,6 @@
 package org.quorate.executor.linux;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,7 +22,8 @@ public final class PidFiles {
             "ocf:quorate:anything", "{state}/quorate-anything-{id}.pid");
     /** The agents' default values of parameters. */
     private static final Map<String, String> DEFAULTS = Map.of("tomcat_name", "tomcat", "pgdata",
-            "/var/lib/pgsql/data", "configfile", "/etc/nginx/nginx.conf");
+            "/var/lib/pgsql/data", "configfile", "/etc/nginx/nginx.conf", "rundir", "/var/run/redis",
+            "pidfile_name", "redis-server.pid", "socket", "/run/mysqld/mysqld.sock");
     private static final Pattern BLANK = Pattern.compile("\\{(\\w+)}");
     private static final Pattern NGINX_PID = Pattern.compile("(?m)^\\s*pid\\s+([^\\s;]+)\\s*;");
 
@@ -52,6 +54,28 @@ public final class PidFiles {
         }
         return found.stream().filter(file -> file.startsWith("/") && file.indexOf('\n') < 0).map(Path::of)
                 .toList();
+    }
+
+    /** Where such a service usually has its pid file. That is worth a look once its process is missed. */
+    public static List<Path> guessed(AgentCall call) {
+        var type = call.agent().type();
+        var files = switch (call.agent().isOcf() ? type : "") {
+            case "" -> List.of("/run/" + type + ".pid", "/run/" + type + "/" + type + ".pid");
+            case "redis" -> List.of(parameter(call, "rundir") + "/" + parameter(call, "pidfile_name"));
+            case "mysql", "mariadb", "MariaDB" ->
+                List.of(parameter(call, "socket").replaceFirst("\\.\\w+$", ".pid"));
+            case "PostgreSQL" -> List.of(call.parameters().getOrDefault("datadir",
+                    "/var/lib/postgresql/" + postgresVersion(call) + "/main") + "/postmaster.pid");
+            default -> List.<String>of();
+        };
+        return files.stream().filter(file -> file.startsWith("/")).map(Path::of).toList();
+    }
+
+    /** Among several installed versions, a wrong guess would name another database. */
+    private static String postgresVersion(AgentCall call) {
+        var installed = new File("/usr/lib/postgresql").list();
+        return call.parameters().getOrDefault("version",
+                installed != null && installed.length == 1 ? installed[0] : "unknown");
     }
 
     private static String parameter(AgentCall call, String name) {

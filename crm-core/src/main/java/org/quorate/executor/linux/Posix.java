@@ -16,6 +16,7 @@ public final class Posix {
     private static final int O_RDONLY = 0;
     private static final int O_CLOEXEC = 0x80000;
     private static final int SIGKILL = 9;
+    private static final int SIGTERM = 15;
     private static final int PART_BYTES = 512;
     private static final int F_SETLEASE = 1024;
     private static final int F_RDLCK = 0;
@@ -39,6 +40,11 @@ public final class Posix {
     /** Sends SIGKILL to a process. Returns whether it existed. */
     public static boolean kill(long pid) {
         return pid > 1 && send((int) pid);
+    }
+
+    /** Asks a process to end, with SIGTERM. */
+    public static void terminate(long pid) {
+        var _ = pid > 1 && KILL.call(pid, SIGTERM) == 0;
     }
 
     /** Sends SIGKILL to a process group. Returns whether it existed. */

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads {@code /proc}. Processes that exit meanwhile are skipped. */
@@ -18,6 +20,11 @@ public final class ProcessTable {
     private static final Path PROC = Path.of("/proc");
     /** The limit of processes whose children are followed. */
     private static final int LARGEST_FAMILY = 10_000;
+    /** The unit of start times. USER_HZ is the same on every processor that Java runs on. */
+    private static final int MS_PER_TICK = 10;
+    /** From linux/sched.h: the process was forked, and has run no other program since. */
+    private static final long PF_FORKNOEXEC = 0x40;
+    private static final Pattern UNIT = Pattern.compile("(?m)^\\d+:(?:name=systemd)?:.*/([^/]+\\.service)$");
 
     private ProcessTable() {}
 
@@ -71,6 +78,56 @@ public final class ProcessTable {
         }
     }
 
+    /** False while the daemon has no descriptor left. Every process then seems to have exited. */
+    public static boolean isReadable() {
+        return stat(ProcessHandle.current().pid()).isPresent();
+    }
+
+    /** The pid and the program, for a message. */
+    public static String describe(long pid) {
+        return "process " + pid + " (" + name(pid).replaceAll("[^ -~]", "?") + ")";
+    }
+
+    /** The start time that a process would get now. */
+    public static long ticksNow() {
+        return ticks(Posix.bootTime());
+    }
+
+    public static long ticks(Duration time) {
+        return time.toMillis() / MS_PER_TICK;
+    }
+
+    /** The command line, with the program; none if the process has exited. */
+    public static List<String> arguments(long pid) {
+        var line = read(pid, "cmdline");
+        return line.isEmpty() ? List.of() : List.of(line.split("\0"));
+    }
+
+    /** Whether the process has run a program since it was forked. */
+    public static boolean hasRunAProgram(long pid) {
+        var line = read(pid, "stat");
+        var fields = line.substring(line.lastIndexOf(')') + 1).strip().split(" ", 8);
+        return fields.length == 8 && (Long.parseLong(fields[6]) & PF_FORKNOEXEC) == 0;
+    }
+
+    /** The service unit of systemd in whose control group the process is. */
+    public static Optional<String> unit(long pid) {
+        return UNIT.matcher(groups(pid)).results().map(line -> line.group(1)).findFirst();
+    }
+
+    /** The text of {@code /proc/PID/cgroup}. */
+    public static String groups(long pid) {
+        return read(pid, "cgroup");
+    }
+
+    private static String read(long pid, String file) {
+        try {
+            return Posix.read(PROC.resolve(pid + "/" + file));
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     /** All processes but zombies. */
     static List<Stat> all() {
         return among(_ -> true);
@@ -89,12 +146,17 @@ public final class ProcessTable {
         var found = new HashSet<>(ancestors);
         var next = new ArrayDeque<>(ancestors);
         while (!next.isEmpty() && found.size() <= LARGEST_FAMILY) {
-            Stream.ofNullable(PROC.resolve(next.remove() + "/task").toFile().listFiles()).flatMap(Stream::of)
-                    .flatMap(thread -> children(thread.toPath())).filter(found::add).forEach(next::add);
+            children(next.remove()).filter(found::add).forEach(next::add);
         }
         return next.isEmpty() && Files.exists(PROC.resolve("thread-self/children"))
                 ? Optional.of(found)
                 : Optional.empty();
+    }
+
+    /** None if the kernel lists no children. */
+    public static Stream<Long> children(long pid) {
+        return Stream.ofNullable(PROC.resolve(pid + "/task").toFile().listFiles()).flatMap(Stream::of)
+                .flatMap(thread -> children(thread.toPath()));
     }
 
     private static Stream<Long> children(Path thread) {

@@ -25,7 +25,7 @@ public interface Operations {
         Operations byKind = (call, run) -> switch (call.agent().standard()) {
             case "systemd", "service", "lsb", "heartbeat" -> launcher.files().isUnit(call.agent())
                     ? units.run(call, run::isCancelled)
-                    : units.watchScript(call, () -> explained.run(call, run));
+                    : units.watchScript(call, run::isCancelled, () -> explained.run(call, run));
             default -> call.agent().equals(CheckSettings.AGENT)
                     ? checks.run(call, run)
                     : explained.run(call, run);

@@ -2,7 +2,9 @@ package org.quorate.executor.systemd;
 
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.errors.NoReply;
@@ -72,7 +74,27 @@ final class Bus implements AutoCloseable {
     private String read(String kind, String unit, String name) throws DBusException {
         var path = manager.loadUnit(unit).getPath();
         Object value = connection.getRemoteObject(SYSTEMD, path, Properties.class).Get(kind, name);
-        return String.valueOf(value);
+        return text(value);
+    }
+
+    /** A list has one line for each element. Of a structure, only the first field is given. */
+    private static String text(@Nullable Object value) {
+        return switch (value) {
+            case List<?> list -> list.stream().map(Bus::text).collect(Collectors.joining("\n"));
+            case Object[] fields -> text(fields[0]);
+            case null, default -> String.valueOf(value);
+        };
+    }
+
+    /** The control group that has all units below it. It is empty for the machine's root group. */
+    String rootGroup() throws DBusException {
+        return managerProperty("ControlGroup");
+    }
+
+    private String managerProperty(String name) throws DBusException {
+        Object value = connection.getRemoteObject(SYSTEMD, OBJECT, Properties.class).Get(SYSTEMD + ".Manager",
+                name);
+        return text(value);
     }
 
     /** Makes systemd reload all unit files. Other requests wait meanwhile. */
@@ -86,9 +108,7 @@ final class Bus implements AutoCloseable {
 
     /** Whether the machine shuts down or restarts. */
     boolean isMachineStopping() throws DBusException {
-        Object state = connection.getRemoteObject(SYSTEMD, OBJECT, Properties.class)
-                .Get(SYSTEMD + ".Manager", "SystemState");
-        return "stopping".equals(state);
+        return managerProperty("SystemState").equals("stopping");
     }
 
     private void ended(Manager.JobRemoved job) {

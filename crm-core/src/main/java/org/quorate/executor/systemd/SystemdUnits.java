@@ -5,15 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.freedesktop.dbus.exceptions.DBusExecutionException;
 import org.jspecify.annotations.Nullable;
+import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
 import org.quorate.executor.systemd.UnitWait.Late;
+import org.quorate.rules.KillableAgents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,18 +28,19 @@ import org.slf4j.LoggerFactory;
 public final class SystemdUnits implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SystemdUnits.class);
-    private static final List<String> KINDS = List.of(".service", ".socket", ".mount", ".timer", ".path",
-            ".target", ".swap", ".automount");
     /** How long a new unit is watched if systemd cannot tell when it is ready. */
     private static final Duration PROBATION = Duration.ofSeconds(1);
-    private static final String RUNNING = "active|reloading|refreshing";
-    /** Our own unit. */
-    private static final String DAEMON = "quorated.service";
-    private static final String OURS = "50-quorate.conf";
+    /** The SubState between a crash and systemd's next start. */
+    private static final String RESTARTING = "auto-restart";
+    private static final AgentOutcome CLOSED = new AgentOutcome.CouldNotRun(
+            "the guardian has closed the resource");
 
     private final String address;
-    private final Path units;
+    private final DropIns dropIns;
     private final UnitNotes notes;
+    private final HeldUnits held;
+    /** How often systemd had restarted each resource's service at its last monitor. */
+    private final Map<String, Long> restarts = new ConcurrentHashMap<>();
     private @Nullable Bus bus;
 
     /**
@@ -46,8 +51,9 @@ public final class SystemdUnits implements AutoCloseable {
      */
     SystemdUnits(String address, Path units, UnitNotes notes) {
         this.address = address;
-        this.units = units;
         this.notes = notes;
+        dropIns = new DropIns(units, notes);
+        held = new HeldUnits(this, dropIns);
     }
 
     /** The units of this machine, for the guardian of that run folder. */
@@ -57,9 +63,15 @@ public final class SystemdUnits implements AutoCloseable {
                 Path.of("/run/systemd/system"), UnitNotes.in(run));
     }
 
-    /** Appends ".service" to a name without a unit type. */
-    static String unit(String type) {
-        return KINDS.stream().anyMatch(type::endsWith) ? type : type + KINDS.getFirst();
+    public HeldUnits held() {
+        return held;
+    }
+
+    /** A part of an operation that needs systemd. */
+    @FunctionalInterface
+    private interface Step {
+
+        AgentOutcome take(UnitSession session) throws DBusException, IOException, Late;
     }
 
     /**
@@ -68,40 +80,43 @@ public final class SystemdUnits implements AutoCloseable {
      * @param cancelled whether the caller has cancelled
      */
     public AgentOutcome run(AgentCall call, BooleanSupplier cancelled) {
-        var unit = unit(call.agent().type());
-        var wait = new UnitWait(System.nanoTime() + call.timeout().toNanos(), cancelled);
-        Bus open;
+        return ask(call, cancelled, session -> switch (call.action()) {
+            case MONITOR -> call.isRecurring() ? monitor(session) : probe(session, call);
+            case START -> start(session, call);
+            case STOP -> stop(session);
+            case RELOAD, RELOAD_AGENT -> session.ended(session.unit(), session.patience()
+                    .ask(() -> session.bus().manager().reloadUnit(session.unit(), "replace").getPath()));
+            case PROMOTE, DEMOTE, NOTIFY, MIGRATE_TO, MIGRATE_FROM, META_DATA, VALIDATE_ALL ->
+                new AgentOutcome.Exited(ExitCode.UNIMPLEMENTED, "a unit has no " + call.action().word(), "");
+        });
+    }
+
+    private AgentOutcome ask(AgentCall call, BooleanSupplier cancelled, Step step) {
+        UnitSession session;
         try {
-            open = open();
+            session = session(call, new UnitWait(System.nanoTime() + call.timeout().toNanos(), cancelled));
         } catch (IOException e) {
             return new AgentOutcome.CouldNotRun(String.valueOf(e.getMessage()));
         }
         try {
-            return switch (call.action()) {
-                case MONITOR -> call.isRecurring() ? monitor(open, unit, wait) : probe(open, call, wait);
-                case START -> start(open, call, wait);
-                case STOP -> stop(open, call, wait);
-                case RELOAD, RELOAD_AGENT ->
-                    ended(open, unit, wait.ask(() -> open.manager().reloadUnit(unit, "replace").getPath()),
-                            wait);
-                case PROMOTE, DEMOTE, NOTIFY, MIGRATE_TO, MIGRATE_FROM, META_DATA, VALIDATE_ALL ->
-                    new AgentOutcome.Exited(ExitCode.UNIMPLEMENTED, "a unit has no " + call.action().word(),
-                            "");
-            };
+            return step.take(session);
         } catch (Late e) {
             return cancelled.getAsBoolean()
                     ? new AgentOutcome.CouldNotRun("cancelled")
                     : new AgentOutcome.TimedOut(call.timeout(), "");
         } catch (DBusException | DBusExecutionException | IOException e) {
-            return new AgentOutcome.Exited(ExitCode.ERROR, "systemd: " + e.getMessage(), "");
+            // A monitor only asks, so an error is one of the bus, as while systemd or D-Bus starts anew.
+            return call.isRecurring()
+                    ? new AgentOutcome.CouldNotRun("systemd: " + e.getMessage())
+                    : new AgentOutcome.Exited(ExitCode.ERROR, "systemd: " + e.getMessage(), "");
         }
     }
 
     /** The main process of a service. Empty for other units, or if systemd reports none. */
     public List<Long> mainProcess(AgentCall call) {
-        var unit = unit(call.agent().type());
+        var unit = UnitNames.of(call);
         try {
-            long pid = isService(unit)
+            long pid = UnitNames.isService(unit)
                     ? Long.parseLong(open().serviceProperty(unit, "MainPID"))
                     : 0;
             return pid == 0 ? List.of() : List.of(pid);
@@ -112,146 +127,145 @@ public final class SystemdUnits implements AutoCloseable {
     }
 
     /** Runs an init script. Under systemd most of them only start the unit of their name. */
-    public AgentOutcome watchScript(AgentCall call, Supplier<AgentOutcome> script) {
-        return call.isRecurring() || !Files.isDirectory(units)
-                ? script.get()
-                : notes.watch(call, UnitNotes.groupIn("system.slice", unit(call.agent().type())), script);
+    public AgentOutcome watchScript(AgentCall call, BooleanSupplier cancelled,
+            Supplier<AgentOutcome> script) {
+        if (call.isRecurring() || !Files.isDirectory(dropIns.units())) {
+            return script.get();
+        }
+        var unit = UnitNames.of(call);
+        Supplier<AgentOutcome> watched = () -> notes.watch(call, UnitNotes.groupIn("system.slice", unit),
+                script);
+        return dropIns.has(unit)
+                ? ask(call, cancelled, session -> ofHeldScript(session, call.action(), watched))
+                : watched.get();
     }
 
-    private synchronized Bus open() throws IOException {
+    /** The script's unit needs the permit, since {@link HeldUnits} has taken hold of it. */
+    private AgentOutcome ofHeldScript(UnitSession session, AgentAction action, Supplier<AgentOutcome> script)
+            throws DBusException, IOException, Late {
+        if (action == AgentAction.START && !notes.permitStart(session.resource())) {
+            return CLOSED;
+        }
+        if (action == AgentAction.STOP) {
+            session.permitStop();
+        }
+        var outcome = script.get();
+        if (action == AgentAction.STOP && outcome.code() == ExitCode.OK) {
+            return session.letGo();
+        }
+        if (outcome.code() == ExitCode.NOT_RUNNING && !notes.hasPermit(session.resource())) {
+            var _ = stop(session);
+        }
+        return outcome;
+    }
+
+    synchronized Bus open() throws IOException {
         if (bus == null || !bus.isOpen()) {
             bus = Bus.open(address);
         }
         return bus;
     }
 
-    private static AgentOutcome monitor(Bus bus, String unit, UnitWait wait) throws DBusException, Late {
-        return wait.until(() -> bus.property(unit, "ActiveState"),
-                state -> !state.equals("activating") && !state.equals("deactivating"))
-                .matches(RUNNING)
-                        ? new AgentOutcome.Exited(ExitCode.OK, "", "")
-                        : new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "");
+    UnitSession session(AgentCall call, UnitWait wait) throws IOException {
+        return new UnitSession(open(), wait, dropIns, call.resource(), UnitNames.of(call));
+    }
+
+    /** A unit that the cluster has not started may have its own Restart, which would hide its crashes. */
+    private AgentOutcome monitor(UnitSession session) throws DBusException, Late {
+        var found = state(session);
+        if (found.code() != ExitCode.OK || !UnitNames.isService(session.unit())) {
+            return found;
+        }
+        long now = Long.parseLong(session.serviceProperty(session.unit(), "NRestarts"));
+        var before = restarts.put(session.resource(), now);
+        return before != null && now > before ? crashed(session.unit()) : found;
+    }
+
+    private static AgentOutcome state(UnitSession session) throws DBusException, Late {
+        var bus = session.bus();
+        var state = session.patience().until(() -> {
+            var active = bus.property(session.unit(), "ActiveState");
+            return active.equals("activating")
+                    && bus.property(session.unit(), "SubState").startsWith(RESTARTING)
+                            ? RESTARTING
+                            : active;
+        }, seen -> !seen.equals("activating") && !seen.equals("deactivating"));
+        if (state.equals(RESTARTING)) {
+            return crashed(session.unit());
+        }
+        return state.matches(UnitSession.RUNNING)
+                ? UnitSession.DONE
+                : new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "");
+    }
+
+    private static AgentOutcome crashed(String unit) {
+        return new AgentOutcome.Exited(ExitCode.ERROR,
+                "it has ended, and systemd restarts it; see: journalctl -u " + unit, "");
     }
 
     /** A unit that was killed while no daemon ran gets its stop here, or nobody could start it by hand. */
-    private AgentOutcome probe(Bus bus, AgentCall call, UnitWait wait)
-            throws DBusException, IOException, Late {
-        var unit = unit(call.agent().type());
-        var found = monitor(bus, unit, wait);
-        if (found.code() == ExitCode.OK) {
-            noteGroup(bus, call, wait);
-        } else if (isService(unit) && Files.exists(dropIns(unit).resolve(OURS))
-                && !Files.exists(notes.permit(call.resource()))) {
-            var _ = stop(bus, call, wait);
+    private AgentOutcome probe(UnitSession session, AgentCall call) throws DBusException, IOException, Late {
+        restarts.remove(call.resource());
+        var found = state(session);
+        boolean wasKilled = dropIns.has(session.unit()) && !notes.hasPermit(call.resource());
+        if (wasKilled && (found.code() == ExitCode.NOT_RUNNING || UnitNames.isTrigger(session.unit()))) {
+            var stopped = stop(session);
+            return found.code() == ExitCode.OK && stopped.code() == ExitCode.OK ? state(session) : found;
+        }
+        if (found.code() != ExitCode.NOT_RUNNING) {
+            session.noteGroups(companions(session, call));
         }
         return found;
     }
 
-    private void noteGroup(Bus bus, AgentCall call, UnitWait wait) throws DBusException, IOException, Late {
-        var unit = unit(call.agent().type());
-        if (isService(unit)) {
-            var group = wait.ask(() -> bus.serviceProperty(unit, "ControlGroup"));
-            notes.noteGroup(call.resource(), group.isEmpty()
-                    ? UnitNotes.groupIn(wait.ask(() -> bus.serviceProperty(unit, "Slice")),
-                            wait.ask(() -> bus.property(unit, "Id")))
-                    : group);
-        }
+    private static List<String> companions(UnitSession session, AgentCall call) throws DBusException, Late {
+        return session.companions(KillableAgents.hasProcessesToKill(call.agent(), call.meta()));
     }
 
-    private AgentOutcome start(Bus bus, AgentCall call, UnitWait wait)
-            throws DBusException, IOException, Late {
-        var unit = unit(call.agent().type());
-        if (wait.ask(() -> bus.property(unit, "LoadState")).equals("not-found")) {
+    private AgentOutcome start(UnitSession session, AgentCall call) throws DBusException, IOException, Late {
+        var unit = session.unit();
+        if (session.property("LoadState").equals("not-found")) {
             return new AgentOutcome.NotInstalled("systemd has no unit " + unit + " on this node");
         }
-        noteGroup(bus, call, wait);
+        restarts.remove(call.resource());
+        var companions = companions(session, call);
+        session.noteGroups(companions);
         if (!notes.permitStart(call.resource())) {
-            return new AgentOutcome.CouldNotRun("the guardian has closed the resource");
+            return CLOSED;
         }
-        var ofService = "[Service]\nRestart=no\nEnvironmentFile="
-                + notes.permit(call.resource()).toString().replace("%", "%%") + "\n";
-        Files.createDirectories(dropIns(unit));
-        Files.writeString(dropIns(unit).resolve(OURS), """
-                [Unit]
-                Description=%s, by the cluster
-                Before=%s
-                """.formatted(unit, DAEMON) + (isService(unit) ? ofService : ""));
-        bus.reload();
-        var job = wait.ask(() -> bus.manager().startUnit(unit, "replace").getPath());
-        var outcome = ended(bus, unit, job, wait);
-        noteGroup(bus, call, wait);
-        return outcome.code() == ExitCode.OK ? stillRuns(bus, unit, wait) : outcome;
+        dropIns.writeForStart(unit, call.resource());
+        for (var companion : companions) {
+            dropIns.writeForCompanion(companion, call.resource());
+        }
+        session.bus().reload();
+        var job = session.patience().ask(() -> session.bus().manager().startUnit(unit, "replace").getPath());
+        var outcome = session.ended(unit, job);
+        session.noteGroups(companions);
+        return outcome.code() == ExitCode.OK ? stillRuns(session) : outcome;
     }
 
     /** A job is also done if a condition of the unit does not hold, or its process exits at once. */
-    private static AgentOutcome stillRuns(Bus bus, String unit, UnitWait wait) throws DBusException, Late {
-        boolean isReady = !isService(unit)
-                || !wait.ask(() -> bus.serviceProperty(unit, "Type")).matches("simple|exec|idle");
+    private static AgentOutcome stillRuns(UnitSession session) throws DBusException, Late {
+        var unit = session.unit();
+        var wait = session.patience();
+        boolean isReady = !UnitNames.isService(unit)
+                || !session.serviceProperty(unit, "Type").matches("simple|exec|idle");
         long now = System.nanoTime();
         long end = isReady ? now : now + Math.min(PROBATION.toNanos(), (wait.until() - now) / 2);
-        var state = wait.until(() -> bus.property(unit, "ActiveState"),
-                seen -> !seen.matches(RUNNING) || System.nanoTime() - end >= 0);
-        return state.matches(RUNNING)
-                ? new AgentOutcome.Exited(ExitCode.OK, "", "")
+        var state = wait.until(() -> session.bus().property(unit, "ActiveState"),
+                seen -> !seen.matches(UnitSession.RUNNING) || System.nanoTime() - end >= 0);
+        return state.matches(UnitSession.RUNNING)
+                ? UnitSession.DONE
                 : new AgentOutcome.Exited(ExitCode.ERROR,
                         "it is " + state + " right after its start; see: systemctl status " + unit, "");
     }
 
-    private static boolean isService(String unit) {
-        return unit.endsWith(KINDS.getFirst());
-    }
-
-    /** A unit whose file is gone or broken may still run. Systemd refuses to stop it only if it does not. */
-    private AgentOutcome stop(Bus bus, AgentCall call, UnitWait wait)
-            throws DBusException, IOException, Late {
-        var unit = unit(call.agent().type());
-        // A unit that has outlived the kill of its processes needs its ExecStop.
-        if (wait.ask(() -> bus.property(unit, "ActiveState")).matches(RUNNING)) {
-            notes.grantPermit(call.resource());
+    private static AgentOutcome stop(UnitSession session) throws DBusException, IOException, Late {
+        if (session.isRunning()) {
+            session.permitStop();
         }
-        if (!wait.ask(() -> bus.property(unit, "LoadState")).equals("loaded")
-                && wait.ask(() -> bus.property(unit, "ActiveState")).equals("inactive")) {
-            Files.deleteIfExists(dropIns(unit).resolve(OURS));
-            return new AgentOutcome.Exited(ExitCode.OK, "", "");
-        }
-        var job = wait.ask(() -> bus.manager().stopUnit(unit, "replace").getPath());
-        if (wait.ask(() -> bus.property(DAEMON, "ActiveState")).equals("deactivating")) {
-            // Avoid a deadlock: by its ordering the job waits for the daemon, which waits for the unit.
-            job = wait.ask(() -> bus.manager().stopUnit(unit, "ignore-dependencies").getPath());
-        }
-        var outcome = ended(bus, unit, job, wait);
-        notes.forgetIfStopped(call, outcome);
-        if (outcome.code() == ExitCode.OK && Files.deleteIfExists(dropIns(unit).resolve(OURS))
-                && !bus.isMachineStopping()) {
-            // The unit has stopped, so do not wait for the reload.
-            Thread.startVirtualThread(() -> readAgain(bus));
-        }
-        return outcome;
-    }
-
-    private static void readAgain(Bus bus) {
-        try {
-            bus.reload();
-        } catch (DBusExecutionException e) {
-            LOG.warn("cannot make systemd reload its unit files: {}", e.getMessage());
-        }
-    }
-
-    private Path dropIns(String unit) {
-        return units.resolve(unit + ".d");
-    }
-
-    /** Waits for a job's end. */
-    private static AgentOutcome ended(Bus bus, String unit, String job, UnitWait wait)
-            throws DBusException, Late {
-        var result = wait.until(() -> {
-            var ended = bus.result(job);
-            return ended == null ? "" : ended;
-        }, ended -> !ended.isEmpty());
-        return result.equals("done")
-                ? new AgentOutcome.Exited(ExitCode.OK, "", "")
-                : new AgentOutcome.Exited(ExitCode.ERROR,
-                        "systemd's job ended with '" + result + "'; see: journalctl -u " + unit, "");
+        var outcome = session.stop(session.unit());
+        return outcome.code() == ExitCode.OK ? session.letGo() : outcome;
     }
 
     @Override

@@ -29,6 +29,11 @@ record UnitWait(long until, BooleanSupplier cancelled) {
         String ask() throws DBusException;
     }
 
+    /** One that nobody cancels. */
+    static UnitWait of(Duration limit) {
+        return new UnitWait(System.nanoTime() + limit.toNanos(), () -> false);
+    }
+
     /** Retries while systemd is busy, as during a reload. */
     String ask(Question question) throws DBusException, Late {
         while (true) {

@@ -23,9 +23,6 @@ import org.quorate.executor.linux.ProcessTable.Stat;
  */
 final class DetachedServices {
 
-    /** The unit of start times in {@code /proc}. USER_HZ is the same on every processor that Java runs on. */
-    private static final int MS_PER_TICK = 10;
-
     private static final Pattern PID = Pattern.compile("\\d{1,9}");
 
     private final Path notes;
@@ -49,7 +46,7 @@ final class DetachedServices {
 
     /** Call before an action that may start a service. */
     void begins(AgentCall call) throws IOException {
-        long now = Posix.bootTime().toMillis() / MS_PER_TICK;
+        long now = ProcessTable.ticksNow();
         // Even an empty note tells the guardian to kill the resource instead of pausing it.
         GuardianNotes.write(begun.resolve(call.resource()),
                 PidFiles.of(call, agentState).stream().map(file -> now + " " + file).toList());
@@ -78,6 +75,25 @@ final class DetachedServices {
     void found(AgentCall call) throws IOException {
         if (running(call.resource()).isEmpty()) {
             note(call.resource(), PidFiles.of(call, agentState).stream().flatMap(file -> service(file, 0)));
+        }
+    }
+
+    /** Like {@link #found}, with the files that such a service usually has. Spares others' processes. */
+    void guess(AgentCall call, Predicate<Long> isFree) throws IOException {
+        if (running(call.resource()).isEmpty()) {
+            note(call.resource(), PidFiles.guessed(call).stream().flatMap(
+                    file -> service(file, 0).filter(stat -> isFree.test(stat.pid()) && mayName(file, stat))));
+        }
+    }
+
+    /** The user of a service must not be able to have any process killed, by writing its pid into a file. */
+    private static boolean mayName(Path file, Stat process) {
+        try {
+            var owner = Files.getOwner(file).getName();
+            return owner.equals("root") || ProcessHandle.of(process.pid()).flatMap(one -> one.info().user())
+                    .filter(owner::equals).isPresent();
+        } catch (IOException e) {
+            return false;
         }
     }
 

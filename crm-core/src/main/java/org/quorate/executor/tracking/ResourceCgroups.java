@@ -208,7 +208,7 @@ public final class ResourceCgroups {
     }
 
     /** The pids in the group and in any subgroups that services created. */
-    private static Set<Long> members(Path group) {
+    public static Set<Long> members(Path group) {
         var pids = new HashSet<Long>();
         // A folder has two links, and one more for each folder in it.
         try (var within = Files.getAttribute(group, "unix:nlink").equals(2)

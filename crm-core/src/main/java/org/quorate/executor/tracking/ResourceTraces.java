@@ -129,6 +129,15 @@ public final class ResourceTraces {
         }
     }
 
+    /** The same with the files that such a service usually has, unless the process is another resource's. */
+    public void guessPidFiles(AgentCall call, Predicate<Long> isFree) {
+        try {
+            services.guess(call, isFree);
+        } catch (IOException e) {
+            LOG.error("cannot record services resource={} why=\"{}\"", call.resource(), e.getMessage());
+        }
+    }
+
     /** Announces the IPv4 addresses of a resource, and returns the others. */
     public List<NodeAddress> announceAddresses(String resource) {
         addresses.announce(resource);

@@ -56,7 +56,8 @@ class EndingsTest {
         Files.writeString(agent, "#!/bin/sh\n[ $1 != start ] || sleep 1000 &\n");
         Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwxr-xr-x"));
         var folders = new ExecutorSettings.Folders(folder, folder, folder, folder, folder,
-                folder.resolve("run"));
+                folder.resolve("run"))
+                .withGuardian(Path.of("src/main/guardian/quorate-guardian").toAbsolutePath());
         executor = LocalExecutor.open(
                 new ExecutorSettings(folders, "test-" + UUID.randomUUID(), 4,
                         ExecutorSettings.Tracking.MARKS),

@@ -3,11 +3,17 @@ package org.quorate.executor.systemd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 import org.freedesktop.dbus.DBusPath;
+import org.freedesktop.dbus.Struct;
+import org.freedesktop.dbus.annotations.Position;
 import org.freedesktop.dbus.connections.impl.DBusConnection;
 import org.freedesktop.dbus.connections.impl.DBusConnectionBuilder;
 import org.freedesktop.dbus.exceptions.DBusException;
@@ -32,14 +38,22 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
     final Map<String, String> loadStates = new ConcurrentHashMap<>();
     /** The ActiveState in which each unit is that does not outlive its start job. */
     final Map<String, String> shortLived = new ConcurrentHashMap<>();
+    /** Other properties, by "UNIT PROPERTY". They win over the drop-ins, as a later drop-in does. */
+    final Map<String, Object> properties = new ConcurrentHashMap<>();
+    /** The units whose own files say Restart=always. */
+    final Set<String> restarting = ConcurrentHashMap.newKeySet();
     final AtomicInteger reloads = new AtomicInteger();
     private final AtomicInteger jobs = new AtomicInteger();
     private final Map<String, PlayedUnit> exported = new ConcurrentHashMap<>();
+    /** The lines of each unit's drop-ins at the last reload. */
+    private final Map<String, List<String>> loaded = new ConcurrentHashMap<>();
+    private final Path units;
     private final Process bus;
     private final String address;
     private final DBusConnection connection;
 
-    private FakeSystemd(Process bus, String address) throws DBusException {
+    private FakeSystemd(Process bus, String address, Path units) throws DBusException {
+        this.units = units;
         this.bus = bus;
         this.address = address;
         connection = DBusConnectionBuilder.forAddress(address).withShared(false).build();
@@ -53,7 +67,7 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
         var bus = new ProcessBuilder("dbus-daemon", "--session", "--nofork", "--nopidfile",
                 "--address=" + address).redirectError(ProcessBuilder.Redirect.DISCARD).start();
         Awaitility.await("the bus").until(() -> Files.exists(socket));
-        return new FakeSystemd(bus, address);
+        return new FakeSystemd(bus, address, folder.resolve("units"));
     }
 
     String address() {
@@ -124,7 +138,27 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
 
     @Override
     public void reload() {
+        states.keySet().forEach(unit -> loaded.put(unit, dropIns(unit)));
         reloads.incrementAndGet();
+    }
+
+    private List<String> dropIns(String unit) {
+        return Stream.ofNullable(units.resolve(unit + ".d").toFile().listFiles()).flatMap(Stream::of)
+                .flatMap(file -> Assertions.linesOf(file).stream()).toList();
+    }
+
+    /** An element of the property EnvironmentFiles. */
+    public static final class EnvironmentFile extends Struct {
+
+        @Position(0)
+        final String path;
+        @Position(1)
+        final boolean isOptional;
+
+        public EnvironmentFile(String path, boolean isOptional) {
+            this.path = path;
+            this.isOptional = isOptional;
+        }
     }
 
     @Override
@@ -136,7 +170,7 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
     @Override
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library's signature
     public <A> A Get(String type, String property) {
-        return (A) states.getOrDefault("", "running");
+        return (A) (property.equals("ControlGroup") ? "" : states.getOrDefault("", "running"));
     }
 
     @Override
@@ -170,7 +204,21 @@ final class FakeSystemd implements Manager, Properties, AutoCloseable {
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the library's signature
         public <A> A Get(String type, String property) {
             var state = states.get(name);
+            var lines = loaded.getOrDefault(name, List.of());
+            var set = properties.get(name + " " + property);
+            if (set != null) {
+                return (A) set;
+            }
             return (A) switch (property) {
+                case "Restart" ->
+                    restarting.contains(name) && !lines.contains("Restart=no") ? "always" : "no";
+                case "EnvironmentFiles" -> new Variant<>(lines.stream()
+                        .filter(line -> line.startsWith("EnvironmentFile="))
+                        .map(line -> new EnvironmentFile(line.split("=", 2)[1], false)).toList(), "a(sb)");
+                case "Triggers" -> new Variant<>(List.of(name.replaceFirst("\\.\\w+$", ".service")), "as");
+                case "ConsistsOf" -> new Variant<>(List.of(), "as");
+                case "NRestarts" -> new UInt32(0);
+                case "SubState" -> "start";
                 case "ActiveState" -> state == null ? "inactive" : state;
                 case "LoadState" -> loadStates.getOrDefault(name, state == null ? "not-found" : "loaded");
                 case "Type" -> name.startsWith("simple") ? "simple" : "notify";

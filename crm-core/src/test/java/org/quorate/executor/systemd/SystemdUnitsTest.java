@@ -70,7 +70,7 @@ class SystemdUnitsTest {
     @Test
     void systemdDoesNotRestartAClusterManagedUnit() {
         run("web", START);
-        var dropIn = folder.resolve("units/web.service.d/50-quorate.conf");
+        var dropIn = folder.resolve("units/web.service.d/~quorate.conf");
         assertThat(dropIn).content().contains("Restart=no").contains("Before=quorated.service");
         assertThat(systemd.reloads.get()).isEqualTo(1);
 
@@ -100,7 +100,8 @@ class SystemdUnitsTest {
         Files.createDirectory(folder.resolve("units"));
 
         units.watchScript(new AgentCall("web", new AgentName("lsb", "", "nginx"), START, new TreeMap<>(),
-                new TreeMap<>(), Duration.ofSeconds(20)), () -> new AgentOutcome.Exited(ExitCode.OK, "", ""));
+                new TreeMap<>(), Duration.ofSeconds(20)), () -> false,
+                () -> new AgentOutcome.Exited(ExitCode.OK, "", ""));
 
         assertThat(folder.resolve("run/units/web")).hasContent("/groups/system.slice/nginx.service");
     }
@@ -122,9 +123,10 @@ class SystemdUnitsTest {
                 new TreeMap<>(), Duration.ofSeconds(20));
 
         assertThat(
-                units.watchScript(probe, () -> new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "")).code())
+                units.watchScript(probe, () -> false,
+                        () -> new AgentOutcome.Exited(ExitCode.NOT_RUNNING, "", "")).code())
                 .isEqualTo(ExitCode.NOT_RUNNING);
-        assertThat(units.watchScript(probe, () -> new AgentOutcome.Exited(ExitCode.OK, "", "")))
+        assertThat(units.watchScript(probe, () -> false, () -> new AgentOutcome.Exited(ExitCode.OK, "", "")))
                 .isInstanceOf(AgentOutcome.CouldNotRun.class);
     }
 
@@ -144,7 +146,7 @@ class SystemdUnitsTest {
         systemd.states.put("web.service", "failed");
 
         assertThat(run("web", MONITOR).code()).isEqualTo(ExitCode.NOT_RUNNING);
-        assertThat(folder.resolve("units/web.service.d/50-quorate.conf")).doesNotExist();
+        assertThat(folder.resolve("units/web.service.d/~quorate.conf")).doesNotExist();
     }
 
     /** Systemd waits for the daemon to stop, and the daemon waits for its units. */
