@@ -121,11 +121,19 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
 
     /** The mechanism that ends a node's resources when its daemon cannot act. */
     public enum Isolation {
+
         NONE, GUARDIAN, WATCHDOG,
         /**
          * For an {@link PossibleOwner} only: the target of a live migration that has not run migrate_from
          * yet. No guardian or watchdog covers the resource, and it can arrive even after a reboot.
          */
-        ARRIVING
+        ARRIVING,
+        /** For an {@link PossibleOwner} only: a kill would not end this instance, but the watchdog does. */
+        RESET;
+
+        /** Whether an owner with this isolation may not rely on a kill, until it starts the resource anew. */
+        public boolean lacksKill() {
+            return this == NONE || this == RESET;
+        }
     }
 }

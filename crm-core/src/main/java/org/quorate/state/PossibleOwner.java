@@ -65,7 +65,7 @@ public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId gra
      */
     public boolean endsByItself(Primitive resource, ResourceOptions options) {
         return !requiresFencing() && switch (isolation) {
-            case WATCHDOG -> true;
+            case WATCHDOG, RESET -> true;
             case GUARDIAN -> KillableAgents.isKillable(resource, options);
             case NONE, ARRIVING -> false;
         };

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.environment.AgentBehaviour.Defect;
@@ -15,8 +16,12 @@ import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.SimulatedCib;
 import org.quorate.simulation.scenario.Trouble;
 import org.quorate.simulation.scenario.Trouble.Act;
+import org.quorate.simulation.world.Seams;
+import org.quorate.state.Applied;
+import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
 
-/** A service is restarted by hand, its agent falsely reports a stop, and the next start finds it running. */
+/** A service is restarted by hand, so that killing no longer ends it. */
 class EscapedServiceTest {
 
     private static final NodeName OWNER = new NodeName("n1");
@@ -42,7 +47,51 @@ class EscapedServiceTest {
                 .anyMatch(line -> line.matches(".* n[23] +ACTIVE db"));
     }
 
-    /** The stop waits for the first monitor after the refresh, so it runs during the maintenance. */
+    @Test
+    void aKillThatCountsWithoutProofGivesTwoOwners() {
+        var planted = new Seams() {
+
+            @Override
+            public Applied apply(ClusterState before, long index, Command command) {
+                return super.apply(before, index, command instanceof Command.TermsTaken taken
+                        ? new Command.TermsTaken(taken.node(), taken.incarnation(), taken.basedOn(),
+                                List.of(),
+                                taken.at())
+                        : command);
+            }
+        };
+        var scenario = inMaintenance(GraceSetup.DEFAULT);
+
+        assertThat(ScenarioRunner.run(scenario, Trace.Reader.SOMEBODY).violation()).isEmpty();
+        assertThat(ScenarioRunner.run(scenario, planted, Trace.Reader.SOMEBODY).violation()).get().asString()
+                .containsPattern("ActiveAtMostOnce|ActiveUnderLease");
+    }
+
+    @Test
+    void aWatchdogTakesThePlaceOfTheKill() {
+        var watched = new GraceSetup(GraceSetup.Release.NEWEST, new TreeSet<>(List.of(OWNER)),
+                new TreeSet<>(),
+                List.of(GraceSetup.defaultGrace(0)));
+
+        var run = ScenarioRunner.run(inMaintenance(watched), Trace.Reader.SOMEBODY);
+
+        assertThat(run.violation()).isEmpty();
+        assertThat(run.trace()).anyMatch(line -> line.contains("db is restarted by hand"))
+                .anyMatch(line -> line.matches(".* n[23] +ACTIVE db"));
+    }
+
+    private static Scenario inMaintenance(GraceSetup graces) {
+        return Scenario.withFixedVoters(1, ClusterShape.THREE, Scenario.DRIFT_BOUND).with(SimulatedCib.ONE)
+                .with(FencingSetup.NONE).with(graces).lasting(Duration.ofSeconds(16))
+                .with(List.of(operate(300, Act.MAINTAIN), new Trouble.RestartedByHand(at(1100)),
+                        operate(1500, Act.END_MAINTENANCE),
+                        new Trouble.DaemonStopped(at(2500), millis(12_000), OWNER)));
+    }
+
+    /**
+     * Its agent also falsely reports a stop, and the next start finds it running. The stop waits for the
+     * first monitor after the refresh, so it runs during the maintenance.
+     */
     private static Scenario story(Trouble stall) {
         return Scenario.withFixedVoters(1, ClusterShape.THREE, Scenario.DRIFT_BOUND).with(SimulatedCib.ONE)
                 .with(FencingSetup.NONE).with(GraceSetup.DEFAULT).lasting(Duration.ofSeconds(5))

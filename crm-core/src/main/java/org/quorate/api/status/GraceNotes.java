@@ -14,6 +14,7 @@ import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.ownership.Graces;
 
 /** What status and commit say of graces, and of resources that have escaped their guardian. */
@@ -30,7 +31,7 @@ public final class GraceNotes {
                     .filter(owner -> owner.node().equals(node)).forEach(owner -> {
                         if (Graces.protects(state, owner)) {
                             graced.add(id);
-                        } else if (state.hasGraces() && !owner.isLost() && owner.isolation() == Isolation.NONE
+                        } else if (state.hasGraces() && !owner.isLost() && needsFencing(owner)
                                 && status.traits().isolation() != Isolation.NONE) {
                             escaped.add(id);
                         }
@@ -42,6 +43,11 @@ public final class GraceNotes {
             escaped.forEach(id -> notes.add(ofEscaped(id, node, status)));
         });
         return notes;
+    }
+
+    private static boolean needsFencing(PossibleOwner owner) {
+        return owner.isolation() == Isolation.NONE
+                || (owner.isolation() == Isolation.RESET && owner.requiresFencing());
     }
 
     /** The node tells the reason a moment after the fact, and one of an earlier release tells none. */

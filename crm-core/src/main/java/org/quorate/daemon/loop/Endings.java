@@ -17,6 +17,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
+import org.quorate.state.NodeStatus.Isolation;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +54,11 @@ public final class Endings {
         };
     }
 
+    /** A new daemon has not looked yet, so what the log knows counts too. */
     private boolean endsByKilling(String resource) {
-        return !executor.escapes().has(resource) && isKillable(new ResourceId(resource)).orElse(false);
+        var id = new ResourceId(resource);
+        return !executor.escapes().has(resource) && isKillable(id).orElse(false) && state.get().resource(id)
+                .owners().stream().noneMatch(owner -> owner.isolation() == Isolation.RESET);
     }
 
     /** What the configuration says; empty if it no longer has the resource. */

@@ -129,7 +129,8 @@ public final class FeatureLevel {
 
     /** Whether the state holds something that a node below {@link #EVIDENCE} would drop. */
     public static boolean isEvidenceStored(ClusterState state) {
-        return FoundDetection.isInUse(state) || !state.evidence().equals(Evidence.NONE);
+        return FoundDetection.isInUse(state) || !state.evidence().equals(Evidence.NONE)
+                || UnprovedKills.areInUse(state);
     }
 
     /** The level that a configuration requires of every node. */

@@ -78,7 +78,7 @@ public final class Owners {
 
     /** An earlier escape says nothing of this instance, and an arrival may have been restarted by hand. */
     private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Run by, Isolation usual) {
-        boolean isUnproved = owner.isolation() == Isolation.NONE
+        boolean isUnproved = owner.isolation().lacksKill()
                 || (owner.isArriving() && by.task() == Work.Task.START);
         if (state.hasGraces() && isUnproved && usual != Isolation.NONE) {
             return owner.isolatedBy(usual).on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
@@ -106,8 +106,8 @@ public final class Owners {
      * whose instance had escaped it proves its terms anew after the restart.
      */
     private static PossibleOwner renewed(PossibleOwner known, PossibleOwner again, PossibleOwner merged) {
-        if (known.terms().newest().isPresent() && known.isolation() == Isolation.NONE
-                && merged.isolation() != Isolation.NONE) {
+        if (known.terms().newest().isPresent() && known.isolation().lacksKill()
+                && !merged.isolation().lacksKill()) {
             return merged.on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
         }
         return known.terms().newest().isPresent() && again.terms().newest().isPresent()

@@ -66,7 +66,7 @@ public final class TermsChanges {
         var state = reviewed(changed(before,
                 (id, owner) -> owner.is(taken.node(), taken.incarnation()) && taken.unguarded().contains(id)
                         && owner.isolation() != Isolation.ARRIVING
-                                ? owner.isolatedBy(Isolation.NONE)
+                                ? UnprovedKills.reported(before, node, owner, taken.basedOn())
                                 : owner),
                 taken.at());
         var open = unconfirmed(state, taken.node());
@@ -155,6 +155,9 @@ public final class TermsChanges {
 
     /** A resource that has arrived is covered by the guardian, and by a watchdog once that is confirmed. */
     private static Isolation weaker(Isolation earlier, Isolation now) {
+        if (earlier == Isolation.RESET) {
+            return now == Isolation.WATCHDOG ? earlier : Isolation.NONE;
+        }
         var was = earlier == Isolation.ARRIVING ? Isolation.GUARDIAN : earlier;
         return was.compareTo(now) < 0 ? was : now;
     }

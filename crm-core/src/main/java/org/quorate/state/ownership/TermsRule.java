@@ -135,7 +135,8 @@ public final class TermsRule {
         var isolation = isolation(primitive.id(), node);
         boolean isWaitedFor = isolation != Isolation.NONE
                 && !(policy.needsFencing() && takeoverNeedsPowerOff);
-        if (isWaitedFor && KillableAgents.isKillable(primitive, options)) {
+        if (isWaitedFor && KillableAgents.isKillable(primitive, options)
+                && !needsReset(primitive.id(), node)) {
             return mayBePaused(primitive, meta) ? Guard.PAUSE : Guard.STOP;
         }
         if (isWaitedFor && isolation == Isolation.WATCHDOG
@@ -152,6 +153,11 @@ public final class TermsRule {
                 && !BooleanWords.isTrue(meta.getOrDefault("allow-migrate", ""))
                 && Claim.of(state.configuration(), primitive.id()) == Claim.START
                 && !Claims.isOwnedWherePromoted(state, primitive.id());
+    }
+
+    private boolean needsReset(ResourceId id, NodeName node) {
+        return state.resource(id).owners().stream()
+                .anyMatch(owner -> owner.node().equals(node) && owner.isolation() == Isolation.RESET);
     }
 
     /** What the node can do, unless it has found that this instance would escape it. */

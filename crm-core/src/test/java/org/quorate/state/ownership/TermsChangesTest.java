@@ -186,6 +186,33 @@ class TermsChangesTest {
     }
 
     @Test
+    void whatHasEscapedIsLeftToTheWatchdogOnceThatIsArmed() {
+        story.apply(Story.joined("n1", 2, Story.WATCHED));
+        story.started("n1", 2, "db");
+
+        confirm(r("db"));
+        story.apply(
+                new Command.TermsTaken(n("n1"), story.node("n1").incarnation(), 0, List.of(r("db")), NOON));
+        assertThat(newest().guard()).isEqualTo(Guard.WATCHDOG);
+        assertThat(story.owner("db", "n1").requiresFencing()).isTrue();
+
+        confirm();
+        assertThat(story.owner("db", "n1").requiresFencing()).isFalse();
+        assertThat(FeatureLevel.inUse(story.state())).isEqualTo(FeatureLevel.EVIDENCE);
+    }
+
+    @Test
+    void whatHasEscapedNeedsFencingIfTheWatchdogCannotBeArmed() {
+        story.apply(Story.joined("n1", 2, Story.WATCHED));
+        story.started("n1", 2, "db");
+
+        confirm(r("db"));
+        confirm(r("db"));
+
+        assertThat(newest().guard()).isEqualTo(Guard.FENCING);
+    }
+
+    @Test
     void whatHasEscapedProvesItsTermsAnewAfterARestart() {
         story.started("n1", 1, "db");
         confirm(r("db"));

@@ -11,6 +11,7 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.work.Work;
 
 /**
@@ -56,7 +57,8 @@ public record Promise(long grace, long runs, long lives, long stops) {
             return new Promise(grace, FOR_EVER, FOR_EVER, FOR_EVER);
         }
         long quorumGrace = quorumGrace(configuration);
-        boolean isKillable = family.stream().noneMatch(world.power()::isUnkillable);
+        boolean isKillable = family.stream().noneMatch(
+                member -> world.power().isUnkillable(member) || fallsToWatchdog(state, member, machine));
         if (!world.power().isGuarded(machine.name())
                 || (!isKillable && !world.graces().hasWatchdog(machine.name()))) {
             long runs = Math.max(0, quorumGrace - LEASE_AND_BUDGET);
@@ -71,6 +73,15 @@ public record Promise(long grace, long runs, long lives, long stops) {
         long lives = Math.max(0, Math.max(runs, quorumGrace) - early);
         return new Promise(grace, Math.min(runs, lives), isPaused ? lives : Math.min(runs, lives),
                 isKillable ? runs : runs + STOP_BEFORE_RESET - machine.guardian().beyondBudget());
+    }
+
+    /** What has escaped the guardian is left to the watchdog, as data is, until the cluster restarts it. */
+    private static boolean fallsToWatchdog(ClusterState state, ResourceId resource, Machine machine) {
+        return machine.world().graces().hasWatchdog(machine.name())
+                && (machine.services().hasEscaped(resource)
+                        || state.resource(resource).owners().stream().anyMatch(
+                                owner -> owner.node().equals(machine.name())
+                                        && owner.isolation() == Isolation.RESET));
     }
 
     /** Whether at most two data nodes vote under the rules of a pair, and one is not alone for good. */

@@ -28,6 +28,7 @@ public final class StoredTerms {
         return !owner.requiresFencing() && owner.terms().newest().map(Terms::guard)
                 .filter(guard -> guard == Guard.WATCHDOG
                         ? owner.isolation() == NodeStatus.Isolation.WATCHDOG
+                                || owner.isolation() == NodeStatus.Isolation.RESET
                         : guard.hasDeadline() && !owner.terms().isUnconfirmed())
                 .isPresent();
     }
