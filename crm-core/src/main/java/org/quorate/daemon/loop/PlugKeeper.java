@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.codec.CommandCodec;
 import org.quorate.daemon.process.Crash;
 import org.quorate.daemon.replica.ReplicatedState;
-import org.quorate.decision.fencing.PlugSurvey;
+import org.quorate.decision.fencing.PlugChecks;
 import org.quorate.membership.Membership;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 
-/** The thread that takes the steps of the {@link PlugSurvey}. It sleeps while no question is due. */
+/** The thread that takes the steps of the {@link PlugChecks}. It sleeps while no question is due. */
 public final class PlugKeeper implements AutoCloseable {
 
-    /** The survey asks again if a report does not reach the log. */
+    /** The device is asked again if a report does not reach the log. */
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(2);
     /** The least time between two steps, so that a busy log costs little. */
     private static final Duration REST = Duration.ofMillis(20);
@@ -29,9 +29,9 @@ public final class PlugKeeper implements AutoCloseable {
     private final ReplicatedState replicated;
     private final Membership membership;
     private final Effects effects;
-    private final Queue<PlugSurvey.Answer> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<PlugChecks.Answer> answers = new ConcurrentLinkedQueue<>();
     private final Semaphore news = new Semaphore(0);
-    private PlugSurvey survey = PlugSurvey.NONE;
+    private PlugChecks checks = PlugChecks.NONE;
     private volatile boolean isClosed;
 
     public PlugKeeper(NodeName self, boolean isInsecure, ReplicatedState replicated, Membership membership,
@@ -65,17 +65,17 @@ public final class PlugKeeper implements AutoCloseable {
 
     /** Returns the nanoseconds until the next step is due. */
     private long step() {
-        var ended = new ArrayList<PlugSurvey.Answer>();
+        var ended = new ArrayList<PlugChecks.Answer>();
         for (var answer = answers.poll(); answer != null; answer = answers.poll()) {
             ended.add(answer);
         }
         long now = membership.clock().nanos();
-        var step = survey.step(ended, new PlugSurvey.Knowledge(replicated.current(), self,
+        var step = checks.step(ended, new PlugChecks.Knowledge(replicated.current(), self,
                 membership.view().heard(), isInsecure, Instant.now(), now));
-        survey = step.survey();
+        checks = step.checks();
         for (var ask : step.asks()) {
             effects.fence(ask.order(), outcome -> {
-                answers.add(new PlugSurvey.Answer(ask.question(), outcome));
+                answers.add(new PlugChecks.Answer(ask.question(), outcome));
                 news.release();
             });
         }

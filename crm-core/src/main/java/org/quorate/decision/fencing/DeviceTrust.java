@@ -133,7 +133,7 @@ public final class DeviceTrust {
     public static List<String> notes(ClusterState state, Instant now) {
         var trust = new DeviceTrust(state, new EffectiveAttributes(state.configuration(), now));
         var notes = new ArrayList<String>();
-        for (var subject : PlugSurvey.subjects(state, now)) {
+        for (var subject : PlugChecks.subjects(state, now)) {
             var id = subject.device().id();
             var node = subject.node();
             boolean runs = state.resource(id).nodes().values().stream()

@@ -40,7 +40,7 @@ class DeviceTrustTest {
     private static final Duration TICK = Duration.ofMillis(500);
 
     private final Story story = new Story();
-    private PlugSurvey survey = PlugSurvey.NONE;
+    private PlugChecks checks = PlugChecks.NONE;
     private Duration silence = Duration.ZERO;
     private boolean isInsecure;
     private long now;
@@ -57,16 +57,16 @@ class DeviceTrustTest {
         story.started("n1", 1, "fencer").started("n2", 1, "db");
     }
 
-    /** Runs n1's survey for that long, and returns how often it has asked. */
-    private int survey(Duration length, FenceOutcome answer) {
+    /** Runs n1's checks for that long, and returns how often it has asked. */
+    private int check(Duration length, FenceOutcome answer) {
         int asked = 0;
-        var answers = List.<PlugSurvey.Answer>of();
+        var answers = List.<PlugChecks.Answer>of();
         for (long end = now + length.toNanos(); now <= end || !answers.isEmpty();) {
-            var step = survey.step(answers, new PlugSurvey.Knowledge(story.state(), n("n1"),
+            var step = checks.step(answers, new PlugChecks.Knowledge(story.state(), n("n1"),
                     Map.of(n("n2"), silence), isInsecure, NOON, now));
-            survey = step.survey();
+            checks = step.checks();
             step.reports().forEach(plug -> story.apply(new Command.PlugSeen(plug, NOON)));
-            answers = step.asks().stream().map(ask -> new PlugSurvey.Answer(ask.question(), answer)).toList();
+            answers = step.asks().stream().map(ask -> new PlugChecks.Answer(ask.question(), answer)).toList();
             asked += answers.size();
             now = answers.isEmpty() ? Math.min(end + 1, step.nextAt().orElse(Long.MAX_VALUE)) : now + 1;
         }
@@ -100,7 +100,7 @@ class DeviceTrustTest {
     void oneOnIsEnoughAndIsRenewedDaily() {
         configure(DEVICE);
 
-        assertThat(survey(Duration.ofHours(49), ON)).isEqualTo(3);
+        assertThat(check(Duration.ofHours(49), ON)).isEqualTo(3);
 
         assertThat(order().orElseThrow().unproved()).isEmpty();
         assertThat(PowerQuestions.of(story.state(), n("n1"), n("n2"), NOON)).hasSize(1);
@@ -112,10 +112,10 @@ class DeviceTrustTest {
     void aControllerThatIsDownRaisesNoAlarmAndIsAskedUntilItAnswers() {
         configure(DEVICE);
 
-        assertThat(survey(Duration.ofHours(1), ERROR)).isBetween(60, 70);
+        assertThat(check(Duration.ofHours(1), ERROR)).isBetween(60, 70);
         assertThat(refutations()).isEmpty();
-        survey(Duration.ofMinutes(1), ON);
-        survey(Duration.ofDays(3), ERROR);
+        check(Duration.ofMinutes(1), ON);
+        check(Duration.ofDays(3), ERROR);
 
         assertThat(order().orElseThrow().unproved()).isEmpty();
     }
@@ -123,13 +123,13 @@ class DeviceTrustTest {
     @Test
     void offForAMemberThatIsHeardAfterwardsCountsUntilALaterOn() {
         configure(DEVICE);
-        survey(TICK, ON);
+        check(TICK, ON);
 
-        survey(Duration.ofHours(25), OFF);
+        check(Duration.ofHours(25), OFF);
 
         assertThat(refutations()).singleElement().asString().contains("calls n2 off although it runs");
         assertThat(order()).isEmpty();
-        survey(Duration.ofMinutes(2), ON);
+        check(Duration.ofMinutes(2), ON);
         assertThat(refutations()).isEmpty();
         assertThat(order()).isPresent();
     }
@@ -139,7 +139,7 @@ class DeviceTrustTest {
         configure(DEVICE);
         silence = Duration.ofSeconds(1);
 
-        survey(Duration.ofMinutes(1), OFF);
+        check(Duration.ofMinutes(1), OFF);
 
         assertThat(story.state().evidence()).isEqualTo(Evidence.NONE);
     }
@@ -147,7 +147,7 @@ class DeviceTrustTest {
     @Test
     void theNextDeviceFencesInPlaceOfARefutedOne() {
         configure(DEVICE);
-        survey(Duration.ofSeconds(5), OFF);
+        check(Duration.ofSeconds(5), OFF);
         story.apply(lost("n2", 1));
         story.apply(
                 new Command.SilenceNoted(n("n2"), story.node("n2").changedAt(), Duration.ofHours(1), NOON));
@@ -169,7 +169,7 @@ class DeviceTrustTest {
     @Test
     void anotherPlugNeedsAnotherOnAndAnotherPasswordDoesNot() {
         configure(DEVICE);
-        survey(TICK, ON);
+        check(TICK, ON);
 
         story.crm(DEVICE + " password=other power_timeout=40 pcmk_delay_base=1s");
         assertThat(order().orElseThrow().unproved()).isEmpty();
@@ -182,7 +182,7 @@ class DeviceTrustTest {
         configure(DEVICE);
         fenceAndReturn(new Boot("n2", "n2"));
 
-        survey(Duration.ofMinutes(1), ON);
+        check(Duration.ofMinutes(1), ON);
 
         assertThat(refutations()).singleElement().asString().contains("n2 came back without a reboot")
                 .endsWith("crm resource cleanup fencer");
@@ -209,7 +209,7 @@ class DeviceTrustTest {
     void aDeviceThatSwitchesNoPowerIsExempt(String agent) {
         configure("primitive fencer stonith:" + agent);
 
-        assertThat(survey(Duration.ofMinutes(1), OFF)).isZero();
+        assertThat(check(Duration.ofMinutes(1), OFF)).isZero();
         assertThat(order().orElseThrow().unproved()).isEmpty();
         fenceAndReturn(new Boot("n2", "n2"));
         assertThat(refutations()).isEmpty();
@@ -221,7 +221,7 @@ class DeviceTrustTest {
         isInsecure = insecure;
         configure("primitive fencer stonith:fence_dummy");
 
-        assertThat(survey(TICK, ON)).isZero();
+        assertThat(check(TICK, ON)).isZero();
 
         assertThat(order().isPresent()).isEqualTo(insecure);
     }
@@ -230,7 +230,7 @@ class DeviceTrustTest {
     @ValueSource(strings = {"fence_virsh", "fence_vbox", "fence_pve", "fence_aws"})
     void anOffThatAMigrationOrAShutdownCanCauseEndsNoGrace(String agent) {
         configure("primitive fencer stonith:" + agent);
-        survey(TICK, ON);
+        check(TICK, ON);
 
         assertThat(PowerQuestions.of(story.state(), n("n1"), n("n2"), NOON)).isEmpty();
     }

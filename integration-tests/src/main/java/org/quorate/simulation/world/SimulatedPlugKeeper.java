@@ -3,10 +3,10 @@ package org.quorate.simulation.world;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.quorate.decision.fencing.PlugSurvey;
+import org.quorate.decision.fencing.PlugChecks;
 import org.quorate.state.Command;
 
-/** Steps the {@link PlugSurvey} of one life, as the daemon's {@code PlugKeeper} does. */
+/** Steps the {@link PlugChecks} of one life, as the daemon's {@code PlugKeeper} does. */
 final class SimulatedPlugKeeper {
 
     private static final long SUBMIT_LIMIT = 2_000_000_000L;
@@ -15,8 +15,8 @@ final class SimulatedPlugKeeper {
     private static final long LONGEST_SLEEP = 300_000_000_000L;
 
     private final SimulatedDaemon daemon;
-    private final List<PlugSurvey.Answer> answers = new ArrayList<>();
-    private PlugSurvey survey = PlugSurvey.NONE;
+    private final List<PlugChecks.Answer> answers = new ArrayList<>();
+    private PlugChecks checks = PlugChecks.NONE;
     private boolean stepWaits;
     private OptionalLong nextAt = OptionalLong.empty();
 
@@ -34,13 +34,13 @@ final class SimulatedPlugKeeper {
     private void step() {
         stepWaits = false;
         long now = daemon.boot();
-        var step = survey.step(answers, new PlugSurvey.Knowledge(daemon.state(), daemon.name(),
+        var step = checks.step(answers, new PlugChecks.Knowledge(daemon.state(), daemon.name(),
                 daemon.heartbeats().state().view(now).heard(), false, daemon.wall(), now));
         answers.clear();
-        survey = step.survey();
+        checks = step.checks();
         for (var ask : step.asks()) {
             daemon.machine().world().powerSwitch().status(ask.order(), outcome -> daemon.life().run(() -> {
-                answers.add(new PlugSurvey.Answer(ask.question(), outcome));
+                answers.add(new PlugChecks.Answer(ask.question(), outcome));
                 update();
             }));
         }

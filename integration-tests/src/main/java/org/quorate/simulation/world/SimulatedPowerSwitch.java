@@ -72,7 +72,7 @@ final class SimulatedPowerSwitch {
         }
     }
 
-    /** Answers the survey's question. It draws no random number, and has no faults. */
+    /** Answers a question of the {@code PlugChecks}. It draws no random number, and has no faults. */
     void status(FenceOrder question, Consumer<FenceOutcome> told) {
         boolean isOn = isOn(question);
         world.agenda().in(STATUS_TAKES,

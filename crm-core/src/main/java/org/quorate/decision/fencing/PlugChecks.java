@@ -35,9 +35,9 @@ import org.quorate.state.ownership.Owners;
  *
  * @param turns where each question stands that this node is to ask
  */
-public record PlugSurvey(Map<Question, Turn> turns) {
+public record PlugChecks(Map<Question, Turn> turns) {
 
-    public static final PlugSurvey NONE = new PlugSurvey(Map.of());
+    public static final PlugChecks NONE = new PlugChecks(Map.of());
 
     private static final Duration DAILY = Duration.ofDays(1);
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
@@ -45,7 +45,7 @@ public record PlugSurvey(Map<Question, Turn> turns) {
     /** A device may allow only one session, so its start on another node goes first. */
     private static final Duration START_GOES_FIRST = Duration.ofSeconds(10);
 
-    public PlugSurvey {
+    public PlugChecks {
         turns = Collections.unmodifiableMap(new LinkedHashMap<>(turns));
     }
 
@@ -79,8 +79,8 @@ public record PlugSurvey(Map<Question, Turn> turns) {
             boolean isInsecure,
             Instant wall, long now) {}
 
-    /** The survey after a step, what to do, and when the next step is due unless something happens before. */
-    public record Step(PlugSurvey survey, List<Ask> asks, List<Evidence.Plug> reports, OptionalLong nextAt) {}
+    /** The checks after a step, what to do, and when the next step is due unless something happens before. */
+    public record Step(PlugChecks checks, List<Ask> asks, List<Evidence.Plug> reports, OptionalLong nextAt) {}
 
     /** A device that is to switch a member's power. */
     record Subject(Primitive device, NodeName node) {}
@@ -148,7 +148,7 @@ public record PlugSurvey(Map<Question, Turn> turns) {
                 }
             }
             List.copyOf(turns.keySet()).forEach(this::askIfDue);
-            return new Step(new PlugSurvey(turns), asks, reports, turns.entrySet().stream()
+            return new Step(new PlugChecks(turns), asks, reports, turns.entrySet().stream()
                     .mapToLong(each -> dueAt(each.getKey(), each.getValue()))
                     .filter(at -> at > known.now() && at != Long.MAX_VALUE).min());
         }
