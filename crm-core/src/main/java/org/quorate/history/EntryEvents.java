@@ -95,11 +95,7 @@ public final class EntryEvents {
             case Command.ActionResults(var results, _) -> results.stream()
                     .filter(result -> isEndedBy(result, entry.before(), entry.after())).forEach(this::tell);
             case Command.MonitorChanged changed -> monitored(changed);
-            case Command.SetAttributes set -> events.add(event(
-                    by().isEmpty() || Collections.disjoint(set.values().keySet(), ORDERS)
-                            ? Kind.ROUTINE
-                            : Kind.REQUEST,
-                    "attributes of " + set.node() + ": " + set.values().keySet() + by()).on(set.node()));
+            case Command.SetAttributes set -> attributed(set);
             case Command.ChangeAccess change ->
                 events.add(event(Kind.REQUEST, ActionWords.of(change.change()) + by()));
             case Command.Drill drill -> events.add(DrillMark.request(entry, drill, by()));
@@ -150,6 +146,14 @@ public final class EntryEvents {
             }
         }
         node(went.node(), "goes on as the only voter");
+    }
+
+    private void attributed(Command.SetAttributes set) {
+        events.add(event(
+                by().isEmpty() || Collections.disjoint(set.values().keySet(), ORDERS)
+                        ? Kind.ROUTINE
+                        : Kind.REQUEST,
+                "attributes of " + set.node() + ": " + set.values().keySet() + by()).on(set.node()));
     }
 
     private void forgotten(Command.Forget forget) {
