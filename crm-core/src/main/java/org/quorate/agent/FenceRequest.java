@@ -15,7 +15,7 @@ public final class FenceRequest {
     static final Set<String> SET_BY_CLUSTER = Set.of("action", "nodename", "plug", "port");
 
     private static final String METHOD = "method";
-    /** With this method a reboot only requests a reset. With {@code onoff} it waits until the power is off. */
+    /** With it a reboot only requests a reset. With {@code onoff} it waits until the power is off. */
     private static final String CYCLE = "cycle";
 
     private FenceRequest() {}

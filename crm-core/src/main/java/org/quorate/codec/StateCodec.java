@@ -24,6 +24,7 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Evidence;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Observations;
 import org.quorate.state.Position;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.RecentKeys;
@@ -184,9 +185,10 @@ public final class StateCodec {
                 cib(in.field("cib"), history, in.maybe("access").map(AccessJson::access).orElse(Access.NONE)),
                 nodes, resources,
                 TransitionJson.progress(in.field("progress")),
-                in.list("fencings", StateCodec::fencing), new RecentKeys(in.list("keys", JsonAt::text)),
-                in.maybe("voters").map(VotersJson::voters).orElse(Voters.NONE),
-                in.maybe("evidence").map(EvidenceJson::evidence).orElse(Evidence.NONE));
+                new Observations(in.list("fencings", StateCodec::fencing),
+                        in.maybe("evidence").map(EvidenceJson::evidence).orElse(Evidence.NONE)),
+                new RecentKeys(in.list("keys", JsonAt::text)),
+                in.maybe("voters").map(VotersJson::voters).orElse(Voters.NONE));
         return new Snapshot(state, extras(in));
     }
 

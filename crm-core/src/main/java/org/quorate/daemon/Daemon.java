@@ -132,8 +132,7 @@ final class Daemon implements AutoCloseable {
     private Daemon(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         this.settings = settings;
         places = new VoterAddresses(settings.node(), settings.peers());
-        RunFolder.provide(settings.folders().run());
-        lock = RunLock.ofDaemon(settings.folders().run());
+        lock = lockRunFolder(settings.folders().run());
         SecurityWarnings.atStart(settings);
         var sink = new AtomicReference<Effects>();
         detection = new KeptDetection(settings.folders().data());
@@ -189,6 +188,11 @@ final class Daemon implements AutoCloseable {
         startThreads();
         api = ApiServer.start(settings.folders().socket(), settings.access().callers(), control);
         ports = openPorts();
+    }
+
+    private static FileLock lockRunFolder(Path run) throws IOException {
+        RunFolder.provide(run);
+        return RunLock.ofDaemon(run);
     }
 
     private static LocalExecutor openExecutor(DaemonSettings settings, ExecutorSettings executorSettings,

@@ -15,31 +15,29 @@ import org.quorate.model.ResourceId;
 /**
  * The whole replicated state, as one immutable value. All nodes have the same state at the same log index.
  *
- * @param fencings the last ended fence actions, oldest first, bounded
  * @param keys the idempotency keys of the last requests, bounded
  * @param voters the nodes that count for quorum
  */
 public record ClusterState(Position position, VersionedConfiguration cib,
         SortedMap<NodeName, NodeStatus> nodes,
-        SortedMap<ResourceId, ResourceStatus> resources, Progress progress, List<Fencing> fencings,
-        RecentKeys keys, Voters voters, Evidence evidence) {
+        SortedMap<ResourceId, ResourceStatus> resources, Progress progress, Observations observed,
+        RecentKeys keys, Voters voters) {
 
     public static final ClusterState EMPTY = new ClusterState(new Position(0, 0),
             VersionedConfiguration.EMPTY,
-            new TreeMap<>(), new TreeMap<>(), Progress.NONE, List.of(), RecentKeys.NONE, Voters.NONE,
-            Evidence.NONE);
+            new TreeMap<>(), new TreeMap<>(), Progress.NONE, Observations.NONE, RecentKeys.NONE, Voters.NONE);
 
     public ClusterState {
         nodes = Frozen.of(nodes);
         resources = Frozen.shared(resources);
-        fencings = List.copyOf(fencings);
     }
 
-    /** A state without evidence about boots and fence devices. */
-    public ClusterState(Position position, VersionedConfiguration cib, SortedMap<NodeName, NodeStatus> nodes,
-            SortedMap<ResourceId, ResourceStatus> resources, Progress progress, List<Fencing> fencings,
-            RecentKeys keys, Voters voters) {
-        this(position, cib, nodes, resources, progress, fencings, keys, voters, Evidence.NONE);
+    public List<Fencing> fencings() {
+        return observed.fencings();
+    }
+
+    public Evidence evidence() {
+        return observed.evidence();
     }
 
     /** Whether owners have terms with graces. Daemons below {@code FeatureLevel.GRACES} cannot read this. */
@@ -86,46 +84,44 @@ public record ClusterState(Position position, VersionedConfiguration cib,
     public ClusterState with(NodeName name, NodeStatus status) {
         var changed = new TreeMap<>(nodes);
         changed.put(name, status);
-        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters,
-                evidence);
+        return new ClusterState(position, cib, changed, resources, progress, observed, keys, voters);
     }
 
     public ClusterState withNodes(SortedMap<NodeName, NodeStatus> changed) {
-        return new ClusterState(position, cib, changed, resources, progress, fencings, keys, voters,
-                evidence);
+        return new ClusterState(position, cib, changed, resources, progress, observed, keys, voters);
     }
 
     public ClusterState withResources(SortedMap<ResourceId, ResourceStatus> changed) {
-        return new ClusterState(position, cib, nodes, changed, progress, fencings, keys, voters, evidence);
+        return new ClusterState(position, cib, nodes, changed, progress, observed, keys, voters);
     }
 
     public ClusterState withPosition(Position changed) {
-        return new ClusterState(changed, cib, nodes, resources, progress, fencings, keys, voters, evidence);
+        return new ClusterState(changed, cib, nodes, resources, progress, observed, keys, voters);
     }
 
     public ClusterState withCib(VersionedConfiguration changed) {
-        return new ClusterState(position, changed, nodes, resources, progress, fencings, keys, voters,
-                evidence);
+        return new ClusterState(position, changed, nodes, resources, progress, observed, keys, voters);
     }
 
     public ClusterState withProgress(Progress changed) {
-        return new ClusterState(position, cib, nodes, resources, changed, fencings, keys, voters, evidence);
+        return new ClusterState(position, cib, nodes, resources, changed, observed, keys, voters);
     }
 
     public ClusterState withFencings(List<Fencing> changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, changed, keys, voters, evidence);
+        return new ClusterState(position, cib, nodes, resources, progress,
+                new Observations(changed, evidence()), keys, voters);
     }
 
     public ClusterState withKeys(RecentKeys changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, fencings, changed, voters,
-                evidence);
+        return new ClusterState(position, cib, nodes, resources, progress, observed, changed, voters);
     }
 
     public ClusterState withVoters(Voters changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, fencings, keys, changed, evidence);
+        return new ClusterState(position, cib, nodes, resources, progress, observed, keys, changed);
     }
 
     public ClusterState with(Evidence changed) {
-        return new ClusterState(position, cib, nodes, resources, progress, fencings, keys, voters, changed);
+        return new ClusterState(position, cib, nodes, resources, progress,
+                new Observations(fencings(), changed), keys, voters);
     }
 }

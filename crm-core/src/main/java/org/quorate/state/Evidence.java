@@ -22,7 +22,7 @@ public record Evidence(List<FormerOwner> formerOwners, List<Plug> plugs, List<Su
         survivals = List.copyOf(survivals);
     }
 
-    /** An owner from an earlier boot of its node. It counts as gone, but a claim still waits for its terms. */
+    /** An owner from an earlier boot. It counts as gone, but a claim still waits for its terms. */
     public record FormerOwner(ResourceId resource, PossibleOwner owner) {}
 
     /**

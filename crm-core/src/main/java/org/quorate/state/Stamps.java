@@ -84,9 +84,11 @@ public final class Stamps {
                 new Progress(new Transition(transition.id(), transition.basedOn(),
                         past.apply(transition.computedAt()), transition.actions()),
                         state.progress().endings()),
-                state.fencings().stream().map(fencing -> new Fencing(fencing.target(), fencing.how(),
-                        fencing.ending(), past.apply(fencing.at()))).toList(),
-                state.keys(), state.voters(), state.evidence());
+                new Observations(state.fencings().stream()
+                        .map(fencing -> new Fencing(fencing.target(), fencing.how(),
+                                fencing.ending(), past.apply(fencing.at())))
+                        .toList(), state.evidence()),
+                state.keys(), state.voters());
     }
 
     /**

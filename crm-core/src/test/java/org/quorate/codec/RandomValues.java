@@ -25,10 +25,12 @@ import org.quorate.state.Boot;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
+import org.quorate.state.Evidence;
 import org.quorate.state.Failures;
 import org.quorate.state.Fencing;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Observations;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
 import org.quorate.state.OwnerTerms;
@@ -69,13 +71,20 @@ final class RandomValues {
         this.random = random;
     }
 
+    private Evidence.Plug plug() {
+        return new Evidence.Plug(id(), node(), text(), one(Evidence.Finding.values()));
+    }
+
     ClusterState state() {
         return new ClusterState(new Position(number(), number(), random.nextInt(2)),
                 new VersionedConfiguration(number(), configuration(), some(this::change),
                         some(this::primitive), Access.NONE),
                 map(this::node, this::nodeStatus), map(this::id, this::resourceStatus),
                 new Progress(transition(), map(this::actionId, () -> one(Progress.Ending.values()))),
-                some(() -> new Fencing(node(), text(), one(Progress.Ending.values()), instant())),
+                new Observations(
+                        some(() -> new Fencing(node(), text(), one(Progress.Ending.values()), instant())),
+                        new Evidence(List.of(), some(this::plug),
+                                some(() -> new Evidence.Survival(id(), node())))),
                 new RecentKeys(some(this::text)), random.nextBoolean() ? Voters.NONE : voters());
     }
 
@@ -114,6 +123,7 @@ final class RandomValues {
                     new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
                     new Command.StallsReported(node(), duration(), duration(), instant()),
                     new Command.CalmReported(node(), incarnation(), duration(), instant()),
+                    new Command.PlugSeen(plug(), instant()),
                     new Command.FreezeAnnounced(node(), incarnation(), duration(), instant()),
                     new Command.WitnessReported(node(), incarnation(),
                             new WitnessStanding(number(),

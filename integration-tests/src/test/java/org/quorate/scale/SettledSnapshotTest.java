@@ -21,6 +21,7 @@ import org.quorate.state.Access;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Observations;
 import org.quorate.state.OpRecord;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
@@ -70,7 +71,7 @@ class SettledSnapshotTest {
         return new ClusterState(ClusterState.EMPTY.position(),
                 new VersionedConfiguration(1, configuration, List.of(), List.of(), Access.NONE), nodes,
                 resources,
-                Progress.NONE, List.of(), ClusterState.EMPTY.keys(), ClusterState.EMPTY.voters());
+                Progress.NONE, Observations.NONE, ClusterState.EMPTY.keys(), ClusterState.EMPTY.voters());
     }
 
     private static NodeStatus member(int number) {

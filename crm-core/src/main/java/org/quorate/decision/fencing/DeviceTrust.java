@@ -81,7 +81,7 @@ public final class DeviceTrust {
                         .map(ResourceId::value).collect(Collectors.toSet());
     }
 
-    /** Why the method's word does not count for the node, and what mends that; empty if nothing is against it. */
+    /** Why the method's word does not count for the node, and what mends that; empty if it counts. */
     Optional<String> refutation(FenceMethod method, NodeName node) {
         if (state.evidence().equals(Evidence.NONE)) {
             return Optional.empty();

@@ -61,7 +61,7 @@ public record PlugChecks(Map<Question, Turn> turns) {
 
     record Asking(Duration pause) implements Turn {}
 
-    /** The device has said "off". That is true of a machine that has just died, so the member must be heard. */
+    /** The device has said "off". That is true of a machine that has just died, so listen for it. */
     record Listening(long until, Duration pause) implements Turn {}
 
     /** The outcome of an {@link Ask}. */
