@@ -36,8 +36,6 @@ class BalancerIT {
 
     private static final String ADDRESS = "10.77.0.100";
     private static final Duration BEARABLE = Duration.ofSeconds(30);
-    /** A long failure detection, because the lab's virtual machines are slow. */
-    private static final Duration DETECTION = Duration.ofSeconds(5);
 
     private final Map<String, LabProcess> servers = new HashMap<>();
     private ClusterUnderTest test;
@@ -49,7 +47,6 @@ class BalancerIT {
                 List.of("s1", "s2"));
         test.mend();
         var voter = test.node("s1");
-        test.crm(voter, "configure", "property", "failure-detection=" + DETECTION.toSeconds() + "s");
         for (var name : List.of("s1", "s2")) {
             var prepared = test.node(name).exec("sh", "-c", "sysctl -qw net.ipv4.conf.all.arp_ignore=1 "
                     + "net.ipv4.conf.all.arp_announce=2 && ip addr add " + ADDRESS + "/32 dev lo");

@@ -52,8 +52,6 @@ class DatabaseIT {
         test.prepareWith(example::prepare);
         test.mend();
         var arbiter = test.node("arb");
-        test.crm(arbiter, "configure", "property",
-                "failure-detection=" + MysqlDrbd.DETECTION.toSeconds() + "s");
         test.crm(arbiter, "configure", "load", "update", example.writeTo(arbiter).toString());
         writer = example.poll(test.lab());
     }

@@ -54,7 +54,6 @@ class SystemdIT {
         begin(test.node("n1"));
         begin(test.node("n2"));
         awaitWhole();
-        test.crm(test.node("arb"), "configure", "property", "failure-detection=5s");
         test.crm(test.node("n1"), "configure", "primitive", "web", "systemd:web", "op", "monitor",
                 "interval=1h");
     }
