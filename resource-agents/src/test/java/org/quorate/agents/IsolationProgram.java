@@ -51,7 +51,8 @@ final class IsolationProgram {
         Files.createSymbolicLink(root.resolve("lib"), debian.resolve("lib"));
         Files.createSymbolicLink(root.resolve("resource.d/heartbeat"),
                 debian.resolve("resource.d/heartbeat"));
-        Files.writeString(service, "#!/bin/sh\n. '" + folder + "'/$OCF_RESOURCE_INSTANCE\n");
+        Files.writeString(service,
+                "#!/bin/sh\n[ \"$1\" = start ] || exit 7\n. '" + folder + "'/$OCF_RESOURCE_INSTANCE\n");
         Files.setPosixFilePermissions(service, PosixFilePermissions.fromString("rwxr-xr-x"));
         return root;
     }
