@@ -138,7 +138,7 @@ class FoundDetectionSimulationTest {
         var length = Duration.ofSeconds(40);
         var troubles = new ArrayList<Trouble>();
         for (var node : ClusterShape.THREE.machines().keySet()) {
-            for (long at = 350 + random.nextInt(300); at + 900 < length.toMillis();) {
+            for (long at = 350L + random.nextInt(300); at + 900 < length.toMillis();) {
                 long stall = random.nextLong(550, 900);
                 troubles.add(new Trouble.DaemonStopped(millis(at), millis(stall), node));
                 at += stall + random.nextLong(60, 120);
