@@ -71,6 +71,7 @@ class DatabaseIT {
 
     /** After every test the disks must resync without a split brain, and no row may be lost. */
     @AfterEach
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void nothingIsLost() throws IOException {
         test.mend();
         test.await("both disks are in sync", ClusterUnderTest.RECOVERY,
