@@ -1,5 +1,8 @@
 package org.quorate.daemon;
 
+import org.quorate.membership.NodeName;
+import java.util.function.Supplier;
+
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
@@ -156,7 +159,8 @@ final class Daemon implements AutoCloseable {
         guardian = guardians.start(executorSettings, settings.folders().program().resolve(GUARDIAN));
         watchdog.awaitNotice();
         var self = self();
-        witness = witnessKeeper(self, stores);
+        var joins = new JoinRecord(settings.folders().run(), self.traits().boot());
+        witness = witnessKeeper(self, stores, joins);
         notices = new NoticeKeeper(settings.node(), replicated, membership);
         voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
         attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
@@ -170,11 +174,10 @@ final class Daemon implements AutoCloseable {
         sink.set(effects);
         plugs = new PlugKeeper(settings.node(), !keys.isSecure(), replicated, membership, effects);
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
-        dc = new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
-                () -> keys.held().keyring().restricted());
+        dc = dcLoop(() -> keys.held().keyring().restricted());
         followGuardian(toLoop);
         var identity = new QuorumLossRecord.Self(self.name(), self.life(), self.traits().boot());
-        pair = pairKeeper(identity, toLoop);
+        pair = pairKeeper(identity, toLoop, joins);
         control = new Control(settings, new Control.Parts(replicated, membership,
                 new Control.Agents(executor.catalog(), vault, inquiries, executor.pauses(),
                         executor.alerts()),
@@ -214,9 +217,10 @@ final class Daemon implements AutoCloseable {
     }
 
     /** It starts at once, because an inherited deadline is running. */
-    private WitnessKeeper witnessKeeper(LocalState.Self self, WitnessStores stores) throws IOException {
+    private WitnessKeeper witnessKeeper(LocalState.Self self, WitnessStores stores, JoinRecord joins)
+            throws IOException {
         var keeper = new WitnessKeeper(self, new WitnessKeeper.Parts(replicated, membership, watchdog, stores,
-                new DutyFile(settings.folders().run())));
+                new DutyFile(settings.folders().run()), joins));
         keeper.start();
         return keeper;
     }
@@ -302,9 +306,15 @@ final class Daemon implements AutoCloseable {
         return found;
     }
 
+    private DcLoop dcLoop(Supplier<Set<NodeName>> restricted) {
+        return new DcLoop(DcState.initial(settings.node()), replicated, effects.log(), membership.clock(),
+                restricted);
+    }
+
     private JoinGate joinGate() {
         return new JoinGate(settings.node(), () -> places.voters(replicated.current()),
-                () -> Owners.timings(replicated.current().configuration()).failureDetection(), membership);
+                () -> Owners.timings(replicated.current().configuration()).failureDetection(), membership,
+                () -> pair.awaitsPeer());
     }
 
     private LocalState.Self self() {
@@ -315,9 +325,9 @@ final class Daemon implements AutoCloseable {
                         : LocalState.Pausing.IMPOSSIBLE);
     }
 
-    private PairKeeper pairKeeper(QuorumLossRecord.Self self, Inbox toLoop) {
+    private PairKeeper pairKeeper(QuorumLossRecord.Self self, Inbox toLoop, JoinRecord joins) {
         return new PairKeeper(self, new PairKeeper.Parts(replicated, membership, places, attributes, effects,
-                new JoinRecord(settings.folders().run(), self.boot()), toLoop, alerts), loop::isLeaving);
+                joins, toLoop, alerts), loop::isLeaving);
     }
 
     private Punctuality punctuality() {

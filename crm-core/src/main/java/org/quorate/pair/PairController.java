@@ -57,6 +57,7 @@ public final class PairController {
     private final Instant wall;
     private final long now;
     private final Timers timers;
+    private final Optional<LoneStart> loneStart;
     private final List<PairEffect> effects = new ArrayList<>();
     private Stage stage;
     private Optional<WholeLog> examined;
@@ -71,6 +72,7 @@ public final class PairController {
         this.now = now;
         self = state.self();
         timers = state.timers().after(sight, self, now);
+        loneStart = LoneStart.of(sight, self, wall);
         stage = state.stage();
         boolean isSilent = isSilent();
         examined = state.examined().filter(log -> log.applied().position().equals(sight.state().position()))
@@ -109,6 +111,11 @@ public final class PairController {
     private void take(PairEvent event) {
         switch (event) {
             case PairEvent.Looked() -> look();
+            case PairEvent.FoundOff _ when loneStart.isPresent() -> {
+                effects.add(
+                        new PairEffect.Say(loneStart.get().peer() + " is off, so this node goes on alone"));
+                effects.add(new PairEffect.Vouch());
+            }
             case PairEvent.FoundOff(var askedAt) -> {
                 attempts = attempts.foundOff(askedAt);
                 look();
@@ -135,6 +142,13 @@ public final class PairController {
         if (sight.view().logFault().isPresent()) {
             waiting = isSilent() ? UNWRITABLE : "";
             return;
+        }
+        if (LoneStart.peerLeftBehind(sight.state(), self).isPresent()) {
+            waiting = loneStart.filter(_ -> isSilent()).map(LoneStart::why).orElse("");
+            loneStart.filter(start -> isSilent() && start.isQuestionDue(attempts, now)).ifPresent(start -> {
+                attempts = attempts.failed().asked(now);
+                start.questions().forEach(question -> effects.add(new PairEffect.AskPower(question, now)));
+            });
         }
         if (sight.leadership() instanceof Leadership.Leads && now >= notBefore
                 && Pairs.areDue(sight.state(), sight.atSetUp())) {
@@ -183,12 +197,16 @@ public final class PairController {
     }
 
     private void force(String user) {
-        var forced = ForcedQuorum.of(sight, self);
+        var forced = ForcedQuorum.of(sight, self, wall);
         if (!(stage instanceof Stage.Watching)) {
             effects.add(new PairEffect.Answer(new ForcedQuorum(forced.warrant(), forced.others(),
                     Optional.of(
                             "this node is fencing its peer, or going on alone; look again in a minute"))));
         } else if (forced.refusal().isPresent()) {
+            effects.add(new PairEffect.Answer(forced));
+        } else if (loneStart.isPresent()) {
+            effects.add(new PairEffect.Say("this node goes on alone, as confirmed by " + user));
+            effects.add(new PairEffect.Vouch());
             effects.add(new PairEffect.Answer(forced));
         } else {
             close(Optional.of(user));
@@ -205,7 +223,7 @@ public final class PairController {
             return;
         }
         if (sight.view().logFault().isPresent()) {
-            var forced = ForcedQuorum.of(sight, self);
+            var forced = ForcedQuorum.of(sight, self, wall);
             var refusal = new ForcedQuorum(forced.warrant(), forced.others(), Optional.of(UNWRITABLE));
             reopen(forcedBy.isPresent() ? List.of(new PairEffect.Answer(refusal)) : List.of());
             return;
@@ -213,7 +231,7 @@ public final class PairController {
         var log = WholeLog.of(sight.state(), closed.later(), closed.replicas());
         examined = Optional.of(log);
         if (forcedBy.isPresent()) {
-            var forced = ForcedQuorum.of(log, sight, self);
+            var forced = ForcedQuorum.of(log, sight, self, wall);
             var answer = List.<PairEffect>of(new PairEffect.Answer(forced));
             if (forced.refusal().isPresent()) {
                 reopen(answer);
@@ -264,6 +282,9 @@ public final class PairController {
         stage = new Stage.Opening(then);
         examined = Optional.empty();
         waiting = "";
+        if (command.warrant() != Warrant.OUT && !sight.own().isCurrent()) {
+            effects.add(new PairEffect.Vouch());
+        }
         effects.add(
                 new PairEffect.Say("this node goes on alone: warrant=" + EnumWords.word(command.warrant())));
         effects.add(new PairEffect.GoAlone(command,
@@ -286,7 +307,7 @@ public final class PairController {
         }
         var patience = patienceBeforeServing();
         boolean isCutOff = timers.watched(now).compareTo(patience) >= 0
-                && sight.view().contactAge().compareTo(patience) >= 0;
+                && (loneStart.isPresent() || sight.view().contactAge().compareTo(patience) >= 0);
         var next = new PairEffect.Report(isCutOff, attributesToReport());
         if (!next.equals(report.what()) || (isCutOff && now - report.at() >= REPORT_EVERY.toNanos())) {
             report = new PairState.Reported(next, now);

@@ -40,6 +40,9 @@ public sealed interface PairEffect {
     /** Tell the node controller whether it should serve by itself, and what the node's checks say. */
     record Report(boolean isCutOff, SortedMap<String, String> attributes) implements PairEffect {}
 
+    /** End the {@link LoneStart}, for as long as this daemon runs. */
+    record Vouch() implements PairEffect {}
+
     /** Answer the operator who has forced the quorum. */
     record Answer(ForcedQuorum outcome) implements PairEffect {}
 

@@ -12,7 +12,6 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
 import org.quorate.state.ownership.Owners;
-import org.quorate.state.ownership.Pairs;
 
 /**
  * What a node knows at one moment.
@@ -30,8 +29,10 @@ public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view
      *
      * @param hasJoined whether it has applied its own join since its machine booted
      * @param isLeaving whether it was asked to shut down
+     * @param isCurrent whether a {@link LoneStart} is needless: its log is no old copy, or its peer does not
+     *     serve
      */
-    public record Own(boolean hasJoined, boolean isLeaving) {}
+    public record Own(boolean hasJoined, boolean isLeaving, boolean isCurrent) {}
 
     Timings timings() {
         return Owners.timings(state.configuration());
@@ -39,7 +40,7 @@ public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view
 
     /** For how long no majority has answered. A sole voter is its own majority, and misses its peer. */
     Duration silence(NodeName self) {
-        return Pairs.peer(state, self).filter(peer -> !state.voters().allow(peer))
+        return LoneStart.peerLeftBehind(state, self)
                 .map(peer -> view.heard().getOrDefault(peer, PossibleOwner.FOR_EVER))
                 .orElse(view.contactAge());
     }

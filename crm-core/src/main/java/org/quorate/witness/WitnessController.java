@@ -120,6 +120,9 @@ public final class WitnessController {
                 .filter(_ -> mayReport() && !sight.standing().hasSubmitted() && arming == Arming.UNKNOWN)
                 .map(terms -> Duty.begin(terms, sight, now).after(reading, self, began))
                 .filter(first -> first.hasReadCleanlyAt(began)));
+        if (sight.startsAlone() && sight.knowsAllOf(reading)) {
+            effects.add(new WitnessEffect.Vouch());
+        }
         boolean isFree = duty.stream().allMatch(known -> known.hasReadCleanlyAt(began));
         attempts.replaceAll(one -> one.after(reading, isFree, began >= one.dueAt(leases), now));
         attempts.stream().filter(one -> one.stage() instanceof Stage.Looking).findFirst().ifPresent(first -> {
@@ -213,7 +216,8 @@ public final class WitnessController {
         if (polling.isBusy()) {
             return Long.MAX_VALUE;
         }
-        if (sight.device().isEmpty() || (duty.isEmpty() && attempts.isEmpty() && !mayReport())) {
+        boolean isNeeded = duty.isPresent() || !attempts.isEmpty() || mayReport() || sight.startsAlone();
+        if (sight.device().isEmpty() || !isNeeded) {
             polling = Polling.idle(now);
             return Long.MAX_VALUE;
         }

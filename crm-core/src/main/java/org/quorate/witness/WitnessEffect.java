@@ -43,6 +43,9 @@ public sealed interface WitnessEffect {
     /** Submit the report to the log once. */
     record Report(Incarnation incarnation, WitnessStanding standing) implements WitnessEffect {}
 
+    /** Let a sole voter join, because the witness has seen nothing that its log lacks. */
+    record Vouch() implements WitnessEffect {}
+
     /** Ask the voters; answer with {@link WitnessEvent.Cleared}. The id is the attempt's ticket. */
     record Ask(TakeoverQuestion question) implements WitnessEffect {}
 

@@ -1,5 +1,7 @@
 package org.quorate.witness;
 
+import org.quorate.pair.LoneStart;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,6 +58,29 @@ public record WitnessSight(ClusterState state, Self self, Optional<FenceDevice> 
     /** Whether the node's last join was this daemon's. */
     boolean hasJoined() {
         return status().filter(status -> status.life().equals(self.life())).isPresent();
+    }
+
+    /** Whether it is the sole voter of a pair, and this daemon has not joined. */
+    boolean startsAlone() {
+        return !hasJoined() && LoneStart.peerLeftBehind(state, self.node()).isPresent();
+    }
+
+    /**
+     * Whether the reading shows nothing that this log lacks. A node signs only as a member, so a log that is
+     * no old copy knows the boot of each signature. And a sole voter's epoch has never had a peer to write a
+     * verdict.
+     */
+    boolean knowsAllOf(WitnessReading reading) {
+        long epoch = state.voters().lineage().epoch();
+        return reading.mailboxes().stream().filter(box -> box.node().equals(self.node())).count() >= reading
+                .needed()
+                && reading.mailboxes().stream().allMatch(box -> isLastKnownBoot(box)
+                        && !(box.mail() instanceof Mail.Verdict verdict && verdict.epoch() == epoch));
+    }
+
+    private boolean isLastKnownBoot(WitnessReading.Mailbox box) {
+        var known = state.nodes().get(box.node());
+        return known == null || known.traits().boot().id().equals(box.boot());
     }
 
     boolean hasLeft() {

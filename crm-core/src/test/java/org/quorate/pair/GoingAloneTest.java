@@ -155,7 +155,7 @@ class GoingAloneTest extends PairFixture {
     void theOperatorIsToldWhatAForcedQuorumLoses(boolean joined, String words) {
         hasJoined = joined;
 
-        assertThat(String.join(" ", ForcedQuorum.of(sight(), N1).consequences()))
+        assertThat(String.join(" ", ForcedQuorum.of(sight(), N1, Story.NOON).consequences()))
                 .startsWith("n2 must be powered off")
                 .contains(words);
     }
@@ -164,7 +164,8 @@ class GoingAloneTest extends PairFixture {
     void aNodeThatIsNoVoterCannotForceTheQuorum() {
         silence = Duration.ofSeconds(2);
 
-        assertThat(ForcedQuorum.of(sight(), n("n9")).refusal()).get().asString().contains("has no copy");
+        assertThat(ForcedQuorum.of(sight(), n("n9"), Story.NOON).refusal()).get().asString()
+                .contains("has no copy");
     }
 
     @Test

@@ -76,7 +76,7 @@ abstract class PairFixture {
                         true)
                         .withLogFault(logFault),
                 silence.isZero(), leadership, replicas, new TreeMap<>(attributes),
-                new Sight.Own(hasJoined, isLeaving));
+                new Sight.Own(hasJoined, isLeaving, hasJoined));
     }
 
     /** Lets time pass in which the silence stays as it is. */

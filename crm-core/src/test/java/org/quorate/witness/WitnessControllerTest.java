@@ -1,5 +1,9 @@
 package org.quorate.witness;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.quorate.state.Warrant;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -166,5 +170,30 @@ class WitnessControllerTest extends WitnessFixture {
         step(new WitnessEvent.Armed(""));
 
         assertThat(standing(N1).terms().orElseThrow().mailboxes()).containsExactly("b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"boot, boot, 0, true", "boot, later, 0, false", "later, boot, 0, false",
+            "boot, boot, 7, false"})
+    void aSoleVoterIsVouchedForUnlessTheWitnessKnowsMoreThanItsLog(String ownBoot, String peersBoot,
+            long epochOfVerdict, boolean isVouchedFor) {
+        story.apply(new Command.WentAlone(N1, Warrant.FENCED, "witness", 7, story.state().voters().version(),
+                Story.PAIR, Story.NOON));
+        var rebooted = WitnessSight.of(story.state(),
+                new WitnessSight.Self(N1, "new", "new", TERMS.resetTakes()),
+                Story.NOON);
+        var noLease = new Leases(false, 0, _ -> 0);
+        var reading = new WitnessReading(List.of(
+                new WitnessReading.Mailbox(N1, ownBoot, "a",
+                        new Mail.Verdict("boot", epochOfVerdict, 1, "duel")),
+                new WitnessReading.Mailbox(N2, peersBoot, "b", new Mail.Empty())), 1, WitnessReading.TIMEOUT,
+                "", "");
+
+        var asking = WitnessController.step(state, new WitnessEvent.Looked(), rebooted, noLease, SECOND);
+        var found = WitnessController.step(asking.state(), new WitnessEvent.Found(reading), rebooted, noLease,
+                SECOND);
+
+        assertThat(asking.effects()).singleElement().isInstanceOf(WitnessEffect.Read.class);
+        assertThat(found.effects().contains(new WitnessEffect.Vouch())).isEqualTo(isVouchedFor);
     }
 }

@@ -172,6 +172,16 @@ class PairIT {
         survivor.kill9();
         survivor.revive();
         test.startDaemon(survivor);
+        // The peer is on, and its daemon is not running. The survivor cannot tell that from a cut cable.
+        awaitInStatus(survivor, "may be an old copy");
+        awaitServedBy(survivor);
+        test.crm(survivor, "cluster", "force-quorum", "test");
+        awaitAloneWithData(survivor);
+
+        dead.kill9();
+        survivor.kill9();
+        survivor.revive();
+        test.startDaemon(survivor);
         awaitAloneWithData(survivor);
 
         mend();

@@ -21,7 +21,7 @@ class RestoredPairIT {
 
     @BeforeEach
     void start() throws IOException {
-        test = ClusterUnderTest.start(List.of("n1", "n2"), List.of());
+        test = ClusterUnderTest.start(List.of("n1", "n2"), List.of(), PowerSwitch::install);
         test.crm(test.node("n1"), "-w", "configure", "primitive", "data", "ocf:quorate:Dummy");
         mend();
     }
@@ -81,6 +81,32 @@ class RestoredPairIT {
 
         test.await("the peer names the first step", RECOVERY, () -> test.cluster().crm(kept, "status").text()
                 .replaceAll("\\s+", " ").contains("first type 'systemctl stop quorated' on n2"));
+    }
+
+    @Test
+    @Timeout(240)
+    void withAFenceDeviceARestoredNodeStartsNothingWhileItsPeerIsOn() throws IOException {
+        var kept = test.node("n1");
+        var restored = test.node("n2");
+        try (var _ = new PowerSwitch(test.lab())) {
+            test.crm(kept, "-w", "configure", "primitive", "ipmi", "stonith:fence_lab", "params",
+                    "pcmk_host_list=n1,n2");
+            DeviceProofs.await(test, "ipmi");
+            copyDataWhileAlone(restored);
+            stop(restored);
+            awaitAloneWithData(kept);
+            long starts = starts(restored);
+
+            restoreData(restored);
+            restored.cutLink();
+            var daemon = test.startDaemon(restored);
+            test.awaitLog(restored, "n1 may serve");
+            test.awaitLog(restored, "asked for the power target=n1 off=false");
+            restored.healLink();
+
+            assertThat(daemon.waitFor(RECOVERY)).hasValue(1);
+            assertThat(starts(restored)).isEqualTo(starts);
+        }
     }
 
     private void copyDataWhileAlone(LabNode node) throws IOException {

@@ -29,7 +29,8 @@ final class PlantedInPairs {
 
     private static Sight with(Sight sight, ClusterState state, boolean hasJoined) {
         return new Sight(state, sight.atSetUp(), sight.view(), sight.hasLease(), sight.leadership(),
-                sight.replicas(), sight.attributes(), new Sight.Own(hasJoined, sight.own().isLeaving()));
+                sight.replicas(), sight.attributes(),
+                new Sight.Own(hasJoined, sight.own().isLeaving(), sight.own().isCurrent()));
     }
 
     /** The replica stays open during a shot. The peer reboots and rejoins before the device answers. */

@@ -1,5 +1,7 @@
 package org.quorate.daemon.loop;
 
+import java.util.function.BooleanSupplier;
+
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +30,7 @@ public final class JoinGate {
     private final Supplier<? extends Set<NodeName>> newestVoters;
     private final Supplier<Duration> detection;
     private final Membership membership;
+    private final BooleanSupplier awaitsPeer;
     private long nextSayAt = Long.MIN_VALUE;
     private volatile boolean waitedInVain;
 
@@ -36,8 +39,10 @@ public final class JoinGate {
         READY, NOT_READY
     }
 
+    /** The node does not join while {@code awaitsPeer} holds, whatever it hears. */
     public JoinGate(NodeName self, Supplier<? extends Set<NodeName>> voters, Supplier<Duration> detection,
-            Membership membership) {
+            Membership membership, BooleanSupplier awaitsPeer) {
+        this.awaitsPeer = awaitsPeer;
         this.self = self;
         this.newestVoters = voters;
         this.detection = detection;
@@ -81,7 +86,8 @@ public final class JoinGate {
     }
 
     private boolean isReady() {
-        return JoinConditions.isAllowed(self, newestVoters.get(), membership.view(), detection.get());
+        return JoinConditions.isAllowed(self, newestVoters.get(), membership.view(), detection.get())
+                && !awaitsPeer.getAsBoolean();
     }
 
     private boolean isHeard() {

@@ -1,5 +1,7 @@
 package org.quorate.daemon.loop;
 
+import org.quorate.pair.LoneStart;
+
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +90,12 @@ public final class PairKeeper implements AutoCloseable {
 
     /** What forcing the quorum would do now. Thread-safe. */
     public ForcedQuorum preview() {
-        return ForcedQuorum.of(sight(), self.node());
+        return ForcedQuorum.of(sight(), self.node(), Instant.now());
+    }
+
+    /** Whether the node must not join yet, because of a {@link LoneStart}. Thread-safe. */
+    public boolean awaitsPeer() {
+        return LoneStart.of(sight(), self.node(), Instant.now()).isPresent();
     }
 
     /** Completes when the log is open again, or the request is refused. Thread-safe. */
@@ -124,12 +131,14 @@ public final class PairKeeper implements AutoCloseable {
         var current = parts.replicated().current();
         var own = current.nodes().get(self.node());
         if (own != null && own.life().equals(self.life())) {
-            parts.joins().note();
+            parts.joins().note(current.voters());
         }
+        boolean isCurrent = parts.joins().isCurrent(current.voters())
+                || !membership.replica().kin().isEmpty();
         return new Sight(current, parts.places().atSetUp(), membership.view(),
                 membership.lease().isHeld(membership.clock().nanos()), membership.log().leadership(),
                 membership.replica().replicas(), parts.attributes().wanted(),
-                new Sight.Own(parts.joins().hasJoined(), isLeaving.getAsBoolean()));
+                new Sight.Own(parts.joins().hasJoined(), isLeaving.getAsBoolean(), isCurrent));
     }
 
     private void step(PairEvent event) {
@@ -162,6 +171,7 @@ public final class PairKeeper implements AutoCloseable {
                 membership.log().submit(CommandCodec.encode(command), SUBMIT_LIMIT).thenRun(this::update);
             case PairEffect.Report(var isCutOff, var attributes) ->
                 parts.node().accept(new NodeEvent.Unheard(isCutOff, attributes));
+            case PairEffect.Vouch() -> parts.joins().vouch();
             case PairEffect.Answer(var outcome) -> {
                 for (var asker = forcing.poll(); asker != null; asker = forcing.poll()) {
                     asker.complete(outcome);

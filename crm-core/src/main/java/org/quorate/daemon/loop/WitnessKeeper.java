@@ -68,7 +68,7 @@ public final class WitnessKeeper implements AutoCloseable {
 
     /** The parts of the daemon that it uses. */
     public record Parts(ReplicatedState replicated, MembershipAssembly membership, GuardedWatchdog watchdog,
-            WitnessStores stores, DutyFile file) {}
+            WitnessStores stores, DutyFile file, JoinRecord joins) {}
 
     private record Opened(FenceDevice device, WitnessStore store) {}
 
@@ -179,6 +179,7 @@ public final class WitnessKeeper implements AutoCloseable {
                             .thenRun(this::look);
                 }
             }
+            case WitnessEffect.Vouch() -> parts.joins().vouch();
             case WitnessEffect.Ask(var question) -> membership.ask(question);
             case WitnessEffect.Ended(var ticket, var target, var outcome) -> {
                 membership.withdraw(ticket);

@@ -1,5 +1,9 @@
 package org.quorate.decision.fencing;
 
+import org.quorate.state.Evidence;
+import java.util.function.Predicate;
+import org.quorate.model.ResourceId;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +48,23 @@ public final class PowerQuestions {
      * that has called the target on before.
      */
     public static List<FenceOrder> of(ClusterState state, NodeName self, NodeName target, Instant now) {
+        return questions(state, self, target, now, PowerQuestions::reportsPower);
+    }
+
+    /**
+     * The same for every agent that switches power. These are for a node that would otherwise wait for an
+     * operator, so the rare "off" of a machine that migrates is the smaller risk.
+     */
+    public static List<FenceOrder> toEverySwitch(ClusterState state, NodeName self, NodeName target,
+            Instant now) {
+        var trust = new DeviceTrust(state, new EffectiveAttributes(state.configuration(), now));
+        return questions(state, self, target, now,
+                device -> trust.finding(new ResourceId(device.id()), target)
+                        .equals(Optional.of(Evidence.Finding.ON)));
+    }
+
+    private static List<FenceOrder> questions(ClusterState state, NodeName self, NodeName target, Instant now,
+            Predicate<FenceDevice> isAsked) {
         var configuration = state.configuration();
         var options = ClusterOptions.of(configuration).fencing();
         if (!options.enabled()) {
@@ -57,7 +78,7 @@ public final class PowerQuestions {
                 .filter(method -> trust.unproved(method, target).isEmpty()
                         && trust.refutation(method, target).isEmpty())
                 .map(method -> devices.of(method, facts))
-                .filter(level -> level.stream().allMatch(PowerQuestions::reportsPower))
+                .filter(level -> level.stream().allMatch(isAsked))
                 .map(level -> new FenceOrder(level, FenceAction.STATUS, target.value(), options.timeout(),
                         Duration.ZERO))
                 .toList();

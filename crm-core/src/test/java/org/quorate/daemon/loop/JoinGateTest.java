@@ -100,7 +100,8 @@ class JoinGateTest {
     private static CompletableFuture<JoinGate.Verdict> verdict(Membership membership,
             Set<NodeName> voters) {
         var verdict = new CompletableFuture<JoinGate.Verdict>();
-        new JoinGate(N1, () -> voters, () -> Duration.ofMillis(500), membership).await(verdict::complete);
+        new JoinGate(N1, () -> voters, () -> Duration.ofMillis(500), membership, () -> false)
+                .await(verdict::complete);
         return verdict;
     }
 

@@ -61,8 +61,8 @@ class LoopTest {
     private Effects effects(LocalExecutor executor, Guardian guardian) {
         var membership = new JoinGateTest.Heard();
         Inbox nobody = _ -> {};
-        var gate = new JoinGate(SELF, () -> Set.of(SELF, new NodeName("n2")), () -> Duration.ZERO,
-                membership);
+        var gate = new JoinGate(SELF, () -> Set.of(SELF, new NodeName("n2")), () -> Duration.ZERO, membership,
+                () -> false);
         return new Effects(SELF, replicated,
                 new Effects.Parts(membership, executor, guardian, new Isolator(executor, clock, nobody),
                         new Endings(executor, guardian::orders, replicated::current, nobody), gate, nobody,

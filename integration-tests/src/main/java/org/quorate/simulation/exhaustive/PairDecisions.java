@@ -62,7 +62,7 @@ final class PairDecisions {
         var sight = seams.seen(site, new Sight(host.applied.state(), instance.voters(),
                 new MembershipView(new TreeMap<>(), new TreeMap<>(), SILENCE, true), false,
                 new Leadership.NoLeader(), names, new TreeMap<>(),
-                new Sight.Own(replica.hasJoined(), host.daemon.local().isLeaving())));
+                new Sight.Own(replica.hasJoined(), host.daemon.local().isLeaving(), true)));
         BiFunction<Step, PairEvent, Step> then = (before, event) -> PairController.step(before.state(),
                 seams.heard(site, event), sight, HostSite.WALL, SILENCE.toNanos());
         var closed = new PairEvent.Closed(replica.stored().commandsAfter(host.applied), names,

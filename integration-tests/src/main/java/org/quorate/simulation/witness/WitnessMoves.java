@@ -240,7 +240,7 @@ record WitnessMoves(WitnessCase searched, Seams seams) {
                     after = after.ending(scene.isUp(1 - node)
                             ? target + " counts as fenced, and runs on"
                             : WitnessScene.FENCED);
-                case WitnessEffect.Ended _,WitnessEffect.AwaitArming _ -> {
+                case WitnessEffect.Ended _,WitnessEffect.AwaitArming _,WitnessEffect.Vouch _ -> {
                 }
                 default -> open.add(effect);
             }

@@ -176,7 +176,7 @@ final class SimulatedEffects {
     private void submitWhenAllowed(NodeEffect.Submit submit, long until) {
         var view = daemon.heartbeats().state().view(machine.clock().boot());
         if (JoinConditions.isAllowed(machine.name(), daemon.standings().voters(), view,
-                daemon.standings().timings().failureDetection())) {
+                daemon.standings().timings().failureDetection()) && !daemon.pair().awaitsPeer()) {
             submit(submit);
         } else if (machine.clock().boot() < until) {
             daemon.life().in(LOOK_EVERY, () -> submitWhenAllowed(submit, until));

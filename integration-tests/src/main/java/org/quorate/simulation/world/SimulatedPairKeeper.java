@@ -1,5 +1,10 @@
 package org.quorate.simulation.world;
 
+import org.quorate.node.JoinConditions;
+import org.quorate.state.ownership.Pairs;
+
+import org.quorate.pair.LoneStart;
+
 import java.util.TreeMap;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.FenceOrder;
@@ -28,6 +33,7 @@ final class SimulatedPairKeeper {
     private PairState state;
     private boolean lookWaits;
     private long steps;
+    private boolean isVouchedFor;
     /** The number of the shot whose answer is awaited; 0 for none. */
     private long shot;
     private Runnable holdFire = () -> {};
@@ -51,9 +57,17 @@ final class SimulatedPairKeeper {
 
     /** The operator types force-quorum, and gives up if it says that something may be lost. */
     void force() {
-        if (ForcedQuorum.of(sight(), machine.name()).warrant() == Warrant.CONFIRMED) {
+        if (ForcedQuorum.of(sight(), machine.name(), daemon.wall()).warrant() == Warrant.CONFIRMED) {
             step(new PairEvent.ForceAsked("root"));
         }
+    }
+
+    boolean awaitsPeer() {
+        return LoneStart.of(sight(), machine.name(), daemon.wall()).isPresent();
+    }
+
+    void vouch() {
+        isVouchedFor = true;
     }
 
     private Sight sight() {
@@ -62,10 +76,15 @@ final class SimulatedPairKeeper {
             machine.noteJoin();
         }
         var heartbeats = daemon.heartbeats().state();
+        var detection = daemon.standings().timings().failureDetection();
+        boolean hearsPeer = Pairs.peer(daemon.state(), machine.name())
+                .filter(peer -> JoinConditions.isRejoining(peer, heartbeats.view(daemon.boot()), detection))
+                .isPresent();
         return world.seams().seen(daemon, new Sight(daemon.state(), world.voterAdmin().atSetUp(),
                 heartbeats.view(daemon.boot()), daemon.boot() < heartbeats.leaseUntil(), daemon.leadership(),
                 machine.disk().peers().keySet(), new TreeMap<>(),
-                new Sight.Own(machine.hasJoined(), daemon.loops().local().isLeaving())));
+                new Sight.Own(machine.hasJoined(), daemon.loops().local().isLeaving(),
+                        isVouchedFor || machine.hasJoined() || hearsPeer)));
     }
 
     private void step(PairEvent event) {
@@ -104,6 +123,7 @@ final class SimulatedPairKeeper {
             case PairEffect.Propose(var command) -> daemon.submit(command, SUBMIT_LIMIT, _ -> update());
             case PairEffect.Report(var isCutOff, var attributes) ->
                 daemon.offer(new NodeEvent.Unheard(isCutOff, attributes));
+            case PairEffect.Vouch() -> vouch();
             case PairEffect.Answer(var outcome) -> world.trace().add("op", outcome::toString);
             case PairEffect.LookAgain(var after) -> {
                 long mine = steps;

@@ -113,6 +113,7 @@ final class SimulatedWitnessKeeper {
             case WitnessEffect.Report(var incarnation, var standing) -> daemon.submit(
                     new Command.WitnessReported(machine.name(), incarnation, standing, daemon.wall()),
                     SUBMIT_LIMIT, _ -> update());
+            case WitnessEffect.Vouch() -> daemon.pair().vouch();
             case WitnessEffect.Ask(var question) -> daemon.post(new HeartbeatEvent.Asked(question));
             case WitnessEffect.Ended(var ticket, _, var outcome) -> {
                 daemon.post(new HeartbeatEvent.Withdrawn(ticket));
