@@ -44,6 +44,11 @@ public final class FakeFenceAgent {
         canDo("<action name=\"reboot\"/>");
     }
 
+    /** Installs it under a second name. */
+    public void callIt(String name) throws IOException {
+        Files.createSymbolicLink(folder.resolve(name), folder.resolve("fence_test"));
+    }
+
     /** Sets the actions in its metadata. */
     public void canDo(String actions) throws IOException {
         has("", actions);

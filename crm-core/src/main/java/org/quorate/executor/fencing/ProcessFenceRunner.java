@@ -32,6 +32,10 @@ public final class ProcessFenceRunner implements FenceRunner {
     /** How long a reset may take to happen after a device has accepted it. No agent looks whether it has. */
     private static final Duration RESET_FOLLOWS = Duration.ofSeconds(5);
 
+    /** These agents call a guest off that is only suspended, and then skip their {@code off}. */
+    private static final Set<String> SUSPENDING = Set.of("fence_virsh", "fence_vmware", "fence_vmware_rest",
+            "fence_vmware_soap", "fence_vmware_vcloud");
+
     private final FenceAttempts attempts;
     private final HostChecks hosts;
     private final BiConsumer<Long, FenceOutcome> report;
@@ -163,6 +167,9 @@ public final class ProcessFenceRunner implements FenceRunner {
         if (!run.pause(order.delay())) {
             return new FenceOutcome.Failed("cancelled", "");
         }
+        if (order.action() == FenceAction.OFF || order.action() == FenceAction.REBOOT) {
+            parts.forEach(part -> wakeIfSuspended(order, part, run));
+        }
         boolean isCycle = order.action() == FenceAction.REBOOT
                 && (parts.size() > 1 || !parts.getFirst().canReboot());
         var outcome = each(order, parts, isCycle ? FenceAction.OFF : order.action(), run);
@@ -175,6 +182,20 @@ public final class ProcessFenceRunner implements FenceRunner {
         return isOnlyAccepted && !run.pause(RESET_FOLLOWS)
                 ? new FenceOutcome.Failed("cancelled", "")
                 : outcome;
+    }
+
+    /**
+     * A suspended guest would be a second owner when it resumes, which the {@code on} of a reboot even
+     * causes. So it is woken while it is still the only owner, and the shot that follows really ends it. A
+     * guest that cannot be woken, as on a dead host, is taken to be off.
+     */
+    private void wakeIfSuspended(FenceOrder order, Part part, AgentRun run) {
+        if (SUSPENDING.contains(part.device().agent())
+                && each(order, List.of(part), FenceAction.STATUS, run) instanceof FenceOutcome.IsOff) {
+            LOG.info("turning a guest on that may be suspended device={} target={}", part.device().id(),
+                    order.target());
+            var _ = each(order, List.of(part), FenceAction.ON, run);
+        }
     }
 
     /** A plugin's status is that of the device, and a fabric device's is that of a port or a key. */
