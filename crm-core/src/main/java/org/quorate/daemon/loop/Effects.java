@@ -266,7 +266,8 @@ public final class Effects {
         FenceOrders.of(replicated.current(), fence, Instant.now()).ifPresentOrElse(
                 order -> parts.executor().fencing().fence(ticket, order),
                 () -> fenced(ticket,
-                        new FenceOutcome.NotInstalled(fence.device() + " is no longer a fence device")));
+                        new FenceOutcome.NotInstalled(
+                                fence.device() + " no longer counts against " + fence.target())));
     }
 
     /** Runs a fence device outside any transition. Returns what cancels that. Thread-safe. */

@@ -1,5 +1,7 @@
 package org.quorate.decision.fencing;
 
+import java.util.regex.Pattern;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,11 @@ public final class DeviceTrust {
     static final String DUMMY = "fence_dummy";
 
     /** The crash kernel reports by itself, and there is nothing to ask. */
-    private static final String KDUMP = "fence_kdump";
+    static final String KDUMP = "fence_kdump";
+
+    /** The host map counts by its entry for the node, and the host argument says where that entry goes. */
+    private static final Pattern NOT_WIRING = Pattern
+            .compile("pcmk_(?!host_argument).*|.*(timeout|delay|wait|retry).*");
 
     private final ClusterState state;
     private final EffectiveAttributes attributes;
@@ -55,8 +61,7 @@ public final class DeviceTrust {
     static String wiring(Primitive primitive, NodeName node) {
         var device = FenceDevice.of(primitive);
         var parameters = new TreeMap<>(device.parameters());
-        parameters.entrySet().removeIf(one -> one.getKey().matches("pcmk_.*|.*(timeout|delay|wait|retry).*")
-                || Secrets.isSecret(one.getKey()) || Secrets.isSealed(one.getValue()));
+        parameters.keySet().removeIf(name -> NOT_WIRING.matcher(name).matches() || Secrets.isSecret(name));
         return DefinitionDigests.digest(device.agent() + " " + device.alias(node.value()), parameters);
     }
 

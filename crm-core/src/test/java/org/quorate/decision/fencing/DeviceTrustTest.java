@@ -167,6 +167,16 @@ class DeviceTrustTest {
     }
 
     @Test
+    void anotherParameterForThePlugNeedsAnotherOn() {
+        configure(DEVICE);
+        check(TICK, ON);
+
+        story.crm(DEVICE + " pcmk_host_argument=uuid");
+
+        assertThat(order().orElseThrow().unproved()).containsExactly("fencer");
+    }
+
+    @Test
     void anotherPlugNeedsAnotherOnAndAnotherPasswordDoesNot() {
         configure(DEVICE);
         check(TICK, ON);
