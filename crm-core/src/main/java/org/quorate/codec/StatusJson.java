@@ -41,6 +41,7 @@ public final class StatusJson {
                 .put("graces", remarks.hasGraces()).putUnlessEmpty("unsafe", texts(remarks.unsafe()))
                 .putUnlessEmpty("notes", texts(remarks.notes()))
                 .putUnlessEmpty("disproved", texts(remarks.disproved()))
+                .putUnlessEmpty("endangered", texts(remarks.endangered()))
                 .putAll(TouchJson.json(status.touch()))
                 .put("nodes", list(status.nodes(), StatusJson::json))
                 .put("resources", list(status.resources(), ResourceLineJson::json))
@@ -54,7 +55,7 @@ public final class StatusJson {
                 in.whole("revision", 0), in.whole("index", 0), in.whole("configurationVersion", 0));
         var remarks = new ClusterStatus.Remarks(in.flag("maintenance", false), in.flag("graces", true),
                 in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text),
-                in.list("disproved", JsonAt::text));
+                in.list("disproved", JsonAt::text), in.list("endangered", JsonAt::text));
         return new ClusterStatus(source, quorum(part(in, "quorum"), in.maybe("dc").map(JsonAt::text)),
                 transition(in, part(in, "transition")), remarks, in.list("nodes", StatusJson::node),
                 in.list("resources", ResourceLineJson::resource), in.list("fencing", StatusJson::fencing),

@@ -86,6 +86,7 @@ public record Assessment(Level level, List<String> problems) {
         }
         degraded.addAll(goingDown(status));
         unpromoted(status).forEach(id -> critical.add(id + " has no promoted instance"));
+        status.remarks().endangered().forEach(id -> degraded.add(id + " is unsafe"));
         degraded.addAll(outlook.exposed());
         var level = !critical.isEmpty() ? Level.CRITICAL : degraded.isEmpty() ? Level.OK : Level.DEGRADED;
         critical.addAll(degraded);
@@ -107,6 +108,7 @@ public record Assessment(Level level, List<String> problems) {
         status.primitives().stream().filter(resource -> !resource.isSound()).map(ResourceLine::id)
                 .forEach(id -> found.add(id + " is failed or stopped (see: crm resource why " + id + ")"));
         unpromoted(status).forEach(id -> found.add(id + " has no promoted instance"));
+        status.remarks().endangered().forEach(id -> found.add(id + " is unsafe (see: crm status)"));
         outlook.exposed().forEach(loss -> found.add(loss + " (see: crm survive)"));
         return found;
     }

@@ -31,9 +31,10 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
      *
      * @param unsafe the settings that void its guarantees
      * @param disproved the evidence against a fence device that it relies on, each with its remedy
+     * @param endangered the resources that are unsafe although nobody has chosen that
      */
     public record Remarks(boolean isInMaintenance, boolean hasGraces, List<String> unsafe,
-            List<String> notes, List<String> disproved) {}
+            List<String> notes, List<String> disproved, List<String> endangered) {}
 
     public Optional<NodeLine> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();

@@ -165,4 +165,14 @@ class VerdictOfReturnsTest {
 
         assertThat(verdictOn(story).level()).isEqualTo(Level.DEGRADED);
     }
+
+    @Test
+    void dataInADangerThatNobodyHasChosenIsNotOk() {
+        var story = Story.withGraces(2).crm("primitive server ocf:heartbeat:redis",
+                "clone cache server meta promotable=true");
+        control.change(_ -> story.state());
+
+        assertThat(Assessment.of(status()).problems()).contains("cache is unsafe");
+        assertThat(status().remarks().unsafe()).anyMatch(line -> line.contains("ocf:quorate:Redis"));
+    }
 }

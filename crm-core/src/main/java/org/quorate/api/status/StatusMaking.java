@@ -1,5 +1,10 @@
 package org.quorate.api.status;
 
+import org.quorate.decision.plan.UnrankedReplicas;
+
+import org.quorate.model.Danger;
+import java.util.stream.Stream;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +64,12 @@ public final class StatusMaking {
         var source = new ClusterStatus.Source(clusterName(), view.node().value(), view.version(),
                 view.logFile().toString(), now, view.revision(), state.position().index(),
                 state.cib().version());
+        var dangers = dangers();
         var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
-                state.hasGraces(), unsafe(), notes(), DeviceTrust.refutations(state, snapshot.at()));
+                state.hasGraces(),
+                Stream.concat(unsafe().stream(), dangers.stream().map(Danger::text)).toList(), notes(),
+                DeviceTrust.refutations(state, snapshot.at()),
+                dangers.stream().map(danger -> danger.resource().value()).distinct().toList());
         return new ClusterStatus(source, quorum(), transition(), remarks,
                 snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
                         .toList(),
@@ -166,6 +175,11 @@ public final class StatusMaking {
                 : Optional.empty();
     }
 
+    private List<Danger> dangers() {
+        return Stream.concat(VirtualWatchdogs.unsafe(snapshot.state(), snapshot.at()).stream(),
+                UnrankedReplicas.in(snapshot.state(), snapshot.at()).stream()).toList();
+    }
+
     /** Settings that void the cluster's safety guarantees. */
     private List<String> unsafe() {
         var unsafe = new ArrayList<>(control.unsafe());
@@ -174,7 +188,6 @@ public final class StatusMaking {
             unsafe.add("fencing-enabled=false: no takeover has proof that a silent node has stopped");
         } else {
             unsafe.addAll(UnprovenDevices.unguarded(snapshot.state(), snapshot.at()));
-            unsafe.addAll(VirtualWatchdogs.unsafe(snapshot.state(), snapshot.at()));
         }
         if (Stopgaps.isUnfenced(snapshot.state())) {
             unsafe.add(

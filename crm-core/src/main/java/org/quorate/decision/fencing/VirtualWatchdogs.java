@@ -1,5 +1,7 @@
 package org.quorate.decision.fencing;
 
+import org.quorate.model.Danger;
+
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -77,16 +79,16 @@ public final class VirtualWatchdogs {
         return next.told(next.exposed().filter(id -> present.isData(id) && !known.contains(id)));
     }
 
-    /** For the status: one line for each family of resources that rests on one. It still fails over. */
-    public static List<String> unsafe(ClusterState state, Instant now) {
+    /** For the status: one for each family of resources that rests on one. It still fails over. */
+    public static List<Danger> unsafe(ClusterState state, Instant now) {
         if (areAbsent(state)) {
             return List.of();
         }
         var rule = new VirtualWatchdogs(state, state.configuration(), now);
         return rule.firsts(Stream.concat(rule.exposed(), rule.escaped()))
                 .map(id -> state.configuration().topOf(id))
-                .map(top -> top + " " + rule.danger() + "crm resource meta " + top
-                        + " set isolation watchdog")
+                .map(top -> new Danger(top,
+                        rule.danger() + "crm resource meta " + top + " set isolation watchdog"))
                 .toList();
     }
 
@@ -147,7 +149,7 @@ public final class VirtualWatchdogs {
                 .filter(method -> !Pairs.isPair(state) || devices.cutsPower(method))
                 .flatMap(method -> method.devices().stream())
                 .flatMap(id -> configuration.primitive(id).stream())
-                .anyMatch(device -> !device.agent().type().equals("fence_kdump"));
+                .anyMatch(device -> !device.agent().type().equals(DeviceTrust.KDUMP));
     }
 
     private boolean hasWitness(NodeName node) {

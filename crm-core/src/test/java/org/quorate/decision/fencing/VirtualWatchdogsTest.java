@@ -1,5 +1,7 @@
 package org.quorate.decision.fencing;
 
+import org.quorate.model.Danger;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.NOON;
 
@@ -52,7 +54,7 @@ class VirtualWatchdogsTest {
         assertThat(commit(story, statements)).singleElement().asString().contains("fence device",
                 "isolation=watchdog");
         assertThat(commit(story, "primitive web ocf:quorate:Dummy")).isEmpty();
-        assertThat(VirtualWatchdogs.unsafe(story.state(), NOON)).singleElement().asString()
+        assertThat(VirtualWatchdogs.unsafe(story.state(), NOON)).map(Danger::text).singleElement().asString()
                 .contains("set isolation watchdog");
         assertThat(commit(on(WatchdogKind.PLAIN, Story.withGraces(3)), statements)).isEmpty();
     }

@@ -1,0 +1,21 @@
+package org.quorate.decision;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.quorate.state.Story;
+import org.quorate.decision.plan.UnrankedReplicas;
+import static org.assertj.core.api.Assertions.assertThat;
+
+class UnrankedReplicasTest {
+
+    @ParameterizedTest
+    @CsvSource({"ocf:heartbeat:redis, promotable=true, 1",
+            "ocf:heartbeat:redis, promotable=true data-loss=allow, 0",
+            "ocf:heartbeat:redis, interleave=true, 0", "ocf:quorate:Redis, promotable=true, 0"})
+    void onlyReplicasThatNobodyRanksAreInDanger(String agent, String meta, int dangers) {
+        var story = Story.withGraces(3).crm("primitive server " + agent, "clone cache server meta " + meta);
+
+        assertThat(UnrankedReplicas.in(story.state(), Story.NOON)).hasSize(dangers)
+                .allMatch(danger -> danger.text().endsWith("crm resource meta cache set data-loss allow"));
+    }
+}
