@@ -1,5 +1,7 @@
 package org.quorate.executor;
 
+import org.quorate.agent.RefusedLogins;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +176,7 @@ final class RecurringMonitors implements MonitorRunner {
                 current = run;
             }
             var started = Posix.bootTime();
-            var outcome = operations.run(call, current);
+            var outcome = RefusedLogins.excused(call, operations.run(call, current));
             var now = Posix.bootTime();
             if (current.isCancelled()) {
                 // The resource is paused, or this monitor has ended.
