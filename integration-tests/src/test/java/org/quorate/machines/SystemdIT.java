@@ -43,6 +43,13 @@ class SystemdIT {
             Restart=always
             """;
 
+    /** A unit that leaves a process in a login session. */
+    private static final String LOGIN = """
+            [Service]
+            ExecStart=/bin/sh -c 'su -s /bin/sh -c "setsid -f sleep 31337" nobody; exec sleep 1000000'
+            ExecStop=-/usr/bin/pkill -xf "sleep 31337"
+            """;
+
     private ClusterUnderTest test;
 
     @BeforeAll
@@ -121,6 +128,26 @@ class SystemdIT {
         } finally {
             type(serves, "systemctl kill --kill-who=main --signal=CONT quorated");
             test.crm(test.node("arb"), "resource", "meta", "web", "delete", "isolation");
+        }
+    }
+
+    @Test
+    void aKillDoesNotCountForAUnitThatHasLostAProcessThroughSu() throws IOException {
+        var serves = test.active("web");
+        for (var node : List.of(test.node("n1"), test.node("n2"))) {
+            Files.writeString(node.seenFromHere(node.disk()).resolve("login.service"), LOGIN);
+            type(node, "cp /run/disk/login.service /run/systemd/system && systemctl daemon-reload"
+                    + " && systemctl start systemd-logind");
+        }
+        var arbiter = test.node("arb");
+        test.crm(serves, "configure", "primitive", "login", "systemd:login", "meta", "isolation=kill");
+        try {
+            test.await("the status says so", ClusterUnderTest.RECOVERY,
+                    () -> test.cluster().crm(arbiter, "status")
+                            .text().replaceAll("\\s+", " ").contains("has left its unit through su"));
+        } finally {
+            test.crm(arbiter, "-w", "resource", "stop", "login");
+            test.crm(arbiter, "-w", "configure", "delete", "login");
         }
     }
 

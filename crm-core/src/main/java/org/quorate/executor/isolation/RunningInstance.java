@@ -215,12 +215,19 @@ final class RunningInstance {
                         resource)));
     }
 
-    /** Looks for a client of another supervisor among its processes. */
+    /** Looks for a client of another supervisor among its processes, and for one that has left its unit. */
     void lookForClients() {
         if (KillableAgents.runsAnyProgram(call.agent())) {
             OtherSupervisors.clientAmong(sources.held().all(resource), sources.held().leaders(resource))
                     .ifPresent(client -> disprove(Doubt.byNature("its " + ProcessTable.describe(client.pid())
                             + " has another program run the service")));
+        }
+        if (!sources.held().units().members(resource).isEmpty()) {
+            LoginOrphans.beside(sources.held().leaders(resource), sources.ofResources().get())
+                    .ifPresent(orphan -> disprove(
+                            new Doubt(ProcessTable.describe(orphan.pid()) + " has left its unit through su",
+                                    "change the user with User= in the unit, and run: crm resource restart "
+                                            + resource)));
         }
         areClientsKnown = true;
     }
