@@ -121,5 +121,14 @@ class ReplicationIT {
         assertThat(writer()).isEqualTo(fresher);
         test.awaitLog(stale, loss);
         awaitRows(stale, 1);
+        assertThat(test.cluster().crm(stale, "status").text()).doesNotContain("has taken writes");
+
+        sql(stale, row + row);
+
+        test.await("the stray write is reported", BEARABLE, () -> test.cluster().crm(stale, "status").text()
+                .replaceAll("\\s+", " ").contains("has taken writes as a replica"));
+        assertThat(test.crm(stale, "node", "status-attr", stale.name(), "show", "data-position-db").text()
+                .strip())
+                .matches("(.*=)?0");
     }
 }
