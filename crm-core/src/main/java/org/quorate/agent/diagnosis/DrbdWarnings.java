@@ -32,7 +32,7 @@ public final class DrbdWarnings {
     private String text() {
         var since = facts.sinceHandshake(status.disks());
         boolean isApart = status.links().stream().noneMatch(Link::isUp);
-        if (isApart && since.contains("Split-Brain detected")) {
+        if (isApart && since.contains("Split-Brain detected but unresolved")) {
             return splitBrain();
         }
         var differs = DIFFERS.matcher(since);

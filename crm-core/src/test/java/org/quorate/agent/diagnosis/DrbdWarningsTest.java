@@ -59,6 +59,16 @@ class DrbdWarningsTest {
     }
 
     @Test
+    void aSplitBrainThatWasMendedIsNotBlamedForALaterDisconnection() {
+        var mended = SPLIT + """
+                drbd mysql: Handshake successful: Agreed network protocol version 101
+                block drbd0: Split-Brain detected, manually solved. Sync from this node
+                """;
+
+        assertThat(warning("n1", alone("Primary", "UpToDate"), mended)).contains("is disconnected from n2");
+    }
+
+    @Test
     void drbd9AdviceNamesThePeer() {
         var status = """
                 mysql node-id:0 role:Primary suspended:no
