@@ -78,6 +78,7 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
                 idle(new NetworkFault.Lossy(20), Victim.ACTIVE, LONG),
                 idle(new ProcessFault.DaemonKilled(2), Victim.ACTIVE, Duration.ZERO),
                 idle(new ProcessFault.GuardianKilled(), Victim.ACTIVE, SOME),
+                idle(new ProcessFault.BothKilled(), Victim.ACTIVE, LONG),
                 idle(new DiskFault.DiskReadOnly(), Victim.ACTIVE, Duration.ZERO),
                 idle(new DiskFault.Damaged(Damage.SNAPSHOT_FLIPPED), Victim.ARBITER, Duration.ZERO),
                 idle(new DiskFault.Wiped(), Victim.ACTIVE, Duration.ZERO),
@@ -132,6 +133,7 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
         all.add(idle(new ProcessFault.DaemonKilled(5), victim, Duration.ZERO));
         all.add(idle(new ProcessFault.EveryProcessKilled(4), victim, Duration.ZERO));
         all.add(idle(new ProcessFault.GuardianKilled(), victim, SOME));
+        all.add(idle(new ProcessFault.BothKilled(), victim, LONG));
         all.add(idle(new NetworkFault.Lossy(20), victim, SOME.multipliedBy(2)));
         all.add(idle(new NetworkFault.Delayed(200, 0), victim, SOME.multipliedBy(2)));
         all.add(idle(new NetworkFault.Delayed(200, 20), victim, SOME.multipliedBy(2)));

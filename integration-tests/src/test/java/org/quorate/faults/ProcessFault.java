@@ -92,6 +92,22 @@ sealed interface ProcessFault extends Fault {
         }
     }
 
+    /** One signal kills the daemon and its guardian, and no supervisor starts either again. */
+    record BothKilled() implements ProcessFault {
+
+        @Override
+        public void strike(ClusterUnderTest test, LabNode victim) throws IOException {
+            var guardian = guardian(victim);
+            Fault.sh(victim, "kill -9 $(cut -d' ' -f4 /proc/" + guardian + "/stat) " + guardian);
+            test.cluster().daemon(victim).waitFor(AGAIN);
+        }
+
+        @Override
+        public void heal(ClusterUnderTest test, LabNode victim) {
+            // FaultRun restarts all dead daemons afterwards.
+        }
+    }
+
     /** Repeatedly kills the guardian, then agents and their services, then the daemon. */
     record EveryProcessKilled(int times) implements ProcessFault {
 
