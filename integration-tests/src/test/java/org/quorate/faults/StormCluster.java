@@ -201,15 +201,19 @@ abstract sealed class StormCluster implements AutoCloseable permits CanaryCluste
 
     /** Empty for a node that is off. */
     String logOf(String node) {
-        var said = type(lab.node(node), Duration.ofSeconds(10), List.of("cat", "/run/disk/quorated.log"));
+        return logOf(lab.node(node));
+    }
+
+    private String logOf(LabNode node) {
+        var said = type(node, Duration.ofSeconds(10), List.of("cat", "/run/disk/quorated.log"));
         return said.succeeded() ? said.text() : "";
     }
 
     /** A value that the round has set never changes. */
     Detections detections(StormRound round) {
-        var logs = machines.stream().map(LabNode::name)
+        var logs = machines.stream()
                 .filter(node -> !round.machine().has(StormMachine.Trait.NO_REAL_TIME)
-                        && !round.has(Blow.Kind.CLOCK_STEP, node))
+                        && !round.has(Blow.Kind.CLOCK_STEP, node.name()))
                 .map(this::logOf).collect(Collectors.joining("\n"));
         return Detections.read(round.machine().detection(), logs,
                 Instant.now().minus(Micros.now(), ChronoUnit.MICROS));
