@@ -31,6 +31,7 @@ public final class HealsInTime implements Invariant {
 
     private long dcSeenAt;
     private long backsOffUntil;
+    private boolean hasOwnerRebooted;
     private long nextLook = Scenario.BOOT - HANDING_OVER;
 
     @Override
@@ -59,7 +60,12 @@ public final class HealsInTime implements Invariant {
             require(now < dcSeenAt + HANDING_OVER,
                     () -> "there is no DC, and nothing was in the way since " + healed / 1e9);
         }
-        if (now > healed + SERVICES_WITHIN + world.longestGrace().ofAnyResource()
+        // A start waits for the terms of an earlier boot, which planned work can make long.
+        hasOwnerRebooted |= !world.log().newest().evidence().formerOwners().isEmpty();
+        long grace = hasOwnerRebooted
+                ? world.longestGrace().ofAVoterChange()
+                : world.longestGrace().ofAnyResource();
+        if (now > healed + SERVICES_WITHIN + grace
                 && !world.operator().hasHeldBack()
                 && OBSTACLES.stream().allMatch(obstacle -> world.happenings().of(obstacle) == 0)) {
             try {
