@@ -1,5 +1,8 @@
 package org.quorate.membership.heartbeat;
 
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
+
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -14,7 +17,7 @@ import org.quorate.membership.Timings;
  */
 final class BootWatch {
 
-    /** The most lives that are remembered. */
+    /** The most lives, and the most copies, that are remembered. */
     private static final int MOST = 16;
 
     /** What to do with an authentic datagram. */
@@ -22,7 +25,7 @@ final class BootWatch {
         ADMIT,
         /** Drop it. The boot that the log knows has not been silent for long enough. */
         HOLD,
-        /** Drop it and object. Both boots are alive. */
+        /** Drop it and object. Both boots are alive, or were. */
         REFUSE
     }
 
@@ -30,6 +33,8 @@ final class BootWatch {
     private record Heard(long sequence, long since, long last) {}
 
     private final LinkedHashMap<Long, Heard> lives = new LinkedHashMap<>();
+    /** A copy has older data than its original, so it must not take its place when that one falls silent. */
+    private final SequencedSet<BootTag> copies = new LinkedHashSet<>();
 
     /** @param known what the log says of the peer, as far as this node has applied it */
     Verdict judge(long life, long sequence, Optional<NodeStanding> known, Timings timings, long now) {
@@ -42,6 +47,12 @@ final class BootWatch {
         // A last datagram of a machine that has really rebooted may be late, but not by a whole lease.
         if (oldHeardAt.isPresent() && oldHeardAt.getAsLong() - since > timings.lease().toNanos()
                 && now - oldHeardAt.getAsLong() < 2 * detection) {
+            copies.addLast(BootTag.ofLife(life));
+            if (copies.size() > MOST) {
+                copies.removeFirst();
+            }
+        }
+        if (copies.contains(BootTag.ofLife(life))) {
             return Verdict.REFUSE;
         }
         // An earlier silence may have been the network's. Only hearing the new boot shows that it works.

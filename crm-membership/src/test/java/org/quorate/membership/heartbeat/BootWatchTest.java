@@ -82,6 +82,20 @@ class BootWatchTest {
         assertThat(verdicts).doesNotContain(Verdict.ADMIT).endsWith(Verdict.REFUSE);
     }
 
+    /** The copy draws the original's packets, so the original is lost and fenced. */
+    @Test
+    void aCopyStaysRefusedWhileTheOriginalReboots() {
+        for (int ms = 0; ms < 1000; ms += PERIOD_MS) {
+            hear(ORIGINAL, ms);
+            hear(NEW, ms + 1);
+        }
+
+        assertThat(hear(BootTag.ofLife(NEW).life(99), 60_000)).isEqualTo(Verdict.REFUSE);
+        var rebooted = BootTag.of("third boot").life(1);
+        IntStream.range(600, 610).forEach(beat -> hear(rebooted, (long) beat * PERIOD_MS));
+        assertThat(hear(rebooted, 61_000)).isEqualTo(Verdict.ADMIT);
+    }
+
     @Test
     void aBlackoutIsNoSilenceOfTheOriginal() {
         hear(ORIGINAL, 0);
@@ -113,14 +127,16 @@ class BootWatchTest {
         for (int heard = 0; heard < 1 << beats; heard++) {
             var voter = new BootWatch();
             long quietSince = 0;
+            boolean wereBothHeard = false;
             for (int beat = 0; beat < beats; beat++) {
                 long now = MS * beat * PERIOD_MS;
                 if ((heard >> beat & 1) == 1) {
                     voter.judge(ORIGINAL, beat + 1, known, Timings.DEFAULT, now);
                     quietSince = now;
+                    wereBothHeard |= now > Timings.DEFAULT.lease().toNanos();
                 }
                 boolean isAdmitted = voter.judge(NEW, beat + 1, known, Timings.DEFAULT, now) == Verdict.ADMIT;
-                assertThat(isAdmitted).isEqualTo(now - quietSince >= 1000 * MS);
+                assertThat(isAdmitted).isEqualTo(!wereBothHeard && now - quietSince >= 1000 * MS);
                 admitted += isAdmitted ? 1 : 0;
             }
         }
