@@ -1,5 +1,7 @@
 package org.quorate.daemon;
 
+import java.util.concurrent.CompletableFuture;
+
 import org.quorate.membership.NodeName;
 import java.util.function.Supplier;
 
@@ -110,18 +112,28 @@ final class Daemon implements AutoCloseable {
     private final ApiServer api;
     private final Ports ports;
     private final Alerts alerts;
+    /** The log can fail after it has opened and before everything is wired. It tells that only once. */
+    private final CompletableFuture<MembershipEvent> earlyFailure = new CompletableFuture<>();
     /** Set once everything is wired; the log may replay entries before. */
-    private final AtomicReference<Listener> listener = new AtomicReference<>(new Listener() {});
+    private final AtomicReference<Listener> listener = new AtomicReference<>(new Unwired());
 
     /** Receives state changes and membership events. */
     private interface Listener {
 
         default void changed() {}
 
-        /** Notices are logged even before the wiring is complete. */
-        default void onEvent(MembershipEvent event) {
+        void onEvent(MembershipEvent event);
+    }
+
+    /** The listener before the wiring is complete. */
+    private final class Unwired implements Listener {
+
+        @Override
+        public void onEvent(MembershipEvent event) {
             if (event instanceof MembershipEvent.Notice(var text)) {
                 LOG.warn("{}", text);
+            } else if (event instanceof MembershipEvent.LogFailed) {
+                earlyFailure.complete(event);
             }
         }
     }
@@ -259,6 +271,7 @@ final class Daemon implements AutoCloseable {
         control.keys().start();
         control.touchKeeper().start();
         alerts.watch(control, Crash::end);
+        var _ = earlyFailure.thenAccept(wired::onEvent);
     }
 
     private Ports openPorts() throws IOException {
