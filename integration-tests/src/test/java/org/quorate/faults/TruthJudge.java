@@ -52,7 +52,7 @@ final class TruthJudge {
         onlyFault().ifPresent(fault -> {
             missedAlarm(fault).ifPresent(found::add);
             found.addAll(wrongForecasts(fault));
-            found.addAll(wrongIncidents(fault.blow()));
+            found.addAll(wrongIncidents(fault));
         });
         return found;
     }
@@ -161,7 +161,8 @@ final class TruthJudge {
                 .toList();
     }
 
-    private List<String> wrongIncidents(Blow blow) {
+    private List<String> wrongIncidents(Struck fault) {
+        var blow = fault.blow();
         // A cut between two nodes has no side, and a restored node has a past that never was. A copy and
         // its original take the address from each other again and again.
         boolean hasVictim = blow.kind().endsDaemon() || blow.kind().hitsDaemon()
@@ -176,7 +177,7 @@ final class TruthJudge {
             found.add("one fault has " + told.losses().size() + " incidents");
         }
         seen.round().services().stream().filter(service -> !service.ip().isEmpty())
-                .flatMap(address -> wrongOutage(address).stream()).forEach(found::add);
+                .flatMap(address -> wrongOutage(address, fault).stream()).forEach(found::add);
         return List.copyOf(found);
     }
 
@@ -184,7 +185,7 @@ final class TruthJudge {
      * For an address that was gone once, and came back on another node. A new client reaches it at once, and
      * one that knew the former owner only after its announcement.
      */
-    private Optional<String> wrongOutage(StormService service) {
+    private Optional<String> wrongOutage(StormService service, Struck fault) {
         var address = service.name();
         var both = runsIn(address, seen.storm()).sorted(Comparator.comparingLong(Running::from)).toList();
         if (both.size() != 2 || both.getFirst().node().equals(both.getLast().node())) {
@@ -196,10 +197,14 @@ final class TruthJudge {
                 .mapToLong(one -> one.at() - both.getFirst().until()).filter(after -> after > 0).min()
                 .orElse(real);
         long tolerance = seen.detections().at(both.getLast().from());
+        // A pair's address outlives a stalled daemon until the fencing, and no other node can know that.
+        long unheard = seen.round().shape().isPair() && fault.blow().kind() == Blow.Kind.DAEMON_STALLED
+                ? Math.max(0, both.getFirst().until() - fault.certainly().from())
+                : 0;
         long said = told.losses().stream().mapToLong(loss -> loss.outages().getOrDefault(address, 0L)).sum();
         return Optional.of(address + " was gone for " + Micros.asSeconds(real) + ", but the history says "
                 + Micros.asSeconds(said))
                 .filter(_ -> real > 0 && (said < real - tolerance
-                        || said > Math.max(real, announced) + tolerance));
+                        || said > Math.max(real, announced) + unheard + tolerance));
     }
 }
