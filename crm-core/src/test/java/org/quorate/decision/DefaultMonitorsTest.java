@@ -14,6 +14,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.apply.MonitorFailure;
+import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 
 /** A resource for which no monitor is configured gets one. */
@@ -78,5 +79,19 @@ class DefaultMonitorsTest {
                 .containsExactly(added.split(" ", -1));
         assertThat(DefaultMonitors.areTurnedOff(configuration, app, Role.PROMOTED,
                 new EffectiveAttributes(configuration, Story.NOON))).isEqualTo(isPrimaryUnwatched);
+    }
+
+    @Test
+    void aResourceThatAProbeFindsRunningAfterAFailedStopIsMonitoredAgain() {
+        var failed = Story.withGraces(1).crm("primitive db ocf:heartbeat:Dummy op monitor interval=10s")
+                .started("n1", 1, "db");
+        var monitor = Story.monitor("n1", 1, "db");
+        failed.ran(monitor, 0).ran(Story.stop("n1", 1, "db"), 1).ran(Story.probe("n1", 1, "db"), 0);
+        failed.apply(new Command.Forget("cleanup", Command.What.CLEANUP, List.of(Story.r("db")), List.of(),
+                Story.NOON));
+
+        assertThat(Scheduler.schedule(failed.state(), Story.NOON).transition().actions()).map(Action::work)
+                .anyMatch(work -> work instanceof Work.Run run && run.key().equals(monitor.key())
+                        && run.resource().equals(monitor.resource()));
     }
 }

@@ -80,7 +80,8 @@ final class Observation {
     private Observed observe(ResourceOnNode known, Activity found, List<Action> running, Recovery recovery) {
         var activity = found;
         var monitors = new TreeSet<String>();
-        known.operations().keySet().stream().filter(Observation::isRecurring).forEach(monitors::add);
+        known.operations().keySet().stream().filter(key -> isRecurring(key) && !wasCancelled(known, key))
+                .forEach(monitors::add);
         for (var action : running) {
             switch (action.work()) {
                 case Work.Run run -> {
@@ -136,6 +137,19 @@ final class Observation {
             case STOP, MIGRATE_TO -> new Activity.Inactive();
             case MONITOR, NOTIFY, RELOAD -> before;
         };
+    }
+
+    /**
+     * A stop cancels the monitors even if it fails, and the log keeps their records then. If a later probe
+     * finds the resource running after all, it needs them anew.
+     */
+    private static boolean wasCancelled(ResourceOnNode known, String key) {
+        var monitor = known.operations().get(key);
+        var stop = known.operations().get("stop_0");
+        var probe = known.operations().get("monitor_0");
+        return monitor != null && stop != null && probe != null
+                && monitor.action().compareTo(stop.action()) < 0
+                && stop.action().compareTo(probe.action()) < 0;
     }
 
     private static boolean isRecurring(String key) {
