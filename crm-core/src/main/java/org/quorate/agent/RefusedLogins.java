@@ -1,7 +1,7 @@
 package org.quorate.agent;
 
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Recognizes a monitor that has failed because its database refused the agent's login. A server that refuses

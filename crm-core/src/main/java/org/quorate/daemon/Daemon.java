@@ -1,10 +1,5 @@
 package org.quorate.daemon;
 
-import java.util.concurrent.CompletableFuture;
-
-import org.quorate.membership.NodeName;
-import java.util.function.Supplier;
-
 import java.io.IOException;
 import java.nio.channels.FileLock;
 import java.nio.file.Path;
@@ -16,8 +11,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.quorate.api.ApiServer;
 import org.quorate.api.control.DetectionAdvice;
 import org.quorate.api.control.Punctuality;
@@ -66,6 +63,7 @@ import org.quorate.membership.AgreedLog;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.MembershipEvent;
+import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.assembly.MembershipAssembly;

@@ -1,7 +1,5 @@
 package org.quorate.executor;
 
-import org.quorate.agent.RefusedLogins;
-
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,7 @@ import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.AgentResult;
 import org.quorate.agent.FailuresInARow;
 import org.quorate.agent.MonitorRunner;
+import org.quorate.agent.RefusedLogins;
 import org.quorate.executor.launch.AgentRun;
 import org.quorate.executor.linux.Posix;
 import org.quorate.executor.operations.TimedOperations;

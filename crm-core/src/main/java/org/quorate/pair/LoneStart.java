@@ -1,16 +1,16 @@
 package org.quorate.pair;
 
-import org.quorate.state.ownership.Claims;
-import org.quorate.state.ClusterState;
 import java.time.Duration;
-import org.quorate.agent.FenceOrder;
 import java.time.Instant;
 import java.util.List;
-import org.quorate.membership.NodeName;
 import java.util.Optional;
-import org.quorate.state.ownership.Pairs;
+import org.quorate.agent.FenceOrder;
 import org.quorate.decision.fencing.PowerQuestions;
 import org.quorate.decision.fencing.WitnessUse;
+import org.quorate.membership.NodeName;
+import org.quorate.state.ClusterState;
+import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * The wait of a sole voter that cannot know whether its data folder is an old copy (docs/design/pair.md).

@@ -1,13 +1,12 @@
 package org.quorate.witness;
 
-import org.quorate.pair.LoneStart;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.quorate.agent.FenceDevice;
 import org.quorate.decision.fencing.WitnessUse;
 import org.quorate.membership.NodeName;
+import org.quorate.pair.LoneStart;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;

@@ -1,12 +1,12 @@
 package org.quorate.agent;
 
-import org.quorate.model.AgentName;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import java.util.TreeMap;
-
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.model.AgentName;
 
 class RefusedLoginsTest {
 

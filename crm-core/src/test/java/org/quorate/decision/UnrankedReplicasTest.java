@@ -1,10 +1,11 @@
 package org.quorate.decision;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.quorate.state.Story;
-import org.quorate.decision.plan.UnrankedReplicas;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.decision.plan.UnrankedReplicas;
+import org.quorate.state.Story;
 
 class UnrankedReplicasTest {
 

@@ -1,19 +1,19 @@
 package org.quorate.pair;
 
-import org.quorate.witness.WitnessFixture;
+import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.quorate.decision.fencing.CalledOn;
-import org.quorate.state.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.state.Story;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.quorate.decision.fencing.CalledOn;
+import org.quorate.state.Command;
+import org.quorate.state.Story;
 import org.quorate.state.Warrant;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.quorate.witness.WitnessFixture;
 
 /** n1 went on alone, and has rebooted. It hears nobody, and its data folder may be an old copy. */
 class LoneStartTest extends PairFixture {

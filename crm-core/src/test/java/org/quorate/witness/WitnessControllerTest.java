@@ -1,9 +1,5 @@
 package org.quorate.witness;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.quorate.state.Warrant;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -11,11 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
+import org.quorate.state.Warrant;
 import org.quorate.state.WitnessStanding;
 
 /** What the search of every order leaves out: the order of arming, old states, and the reports of faults. */

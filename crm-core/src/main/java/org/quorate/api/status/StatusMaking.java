@@ -1,14 +1,10 @@
 package org.quorate.api.status;
 
-import org.quorate.decision.plan.UnrankedReplicas;
-
-import org.quorate.model.Danger;
-import java.util.stream.Stream;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.quorate.access.Acls;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.ClusterView;
@@ -18,8 +14,10 @@ import org.quorate.codec.StatusJson;
 import org.quorate.decision.fencing.DeviceTrust;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.decision.fencing.VirtualWatchdogs;
+import org.quorate.decision.plan.UnrankedReplicas;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
+import org.quorate.model.Danger;
 import org.quorate.model.ResourceId;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.options.QuorumLoss;

@@ -1,10 +1,9 @@
 package org.quorate.daemon.loop;
 
-import java.util.function.BooleanSupplier;
-
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.quorate.membership.Membership;

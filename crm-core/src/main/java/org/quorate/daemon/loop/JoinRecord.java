@@ -1,11 +1,10 @@
 package org.quorate.daemon.loop;
 
-import org.quorate.state.Voters;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.quorate.state.Boot;
+import org.quorate.state.Voters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,5 @@
 package org.quorate.daemon.loop;
 
-import org.quorate.pair.LoneStart;
-
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,6 +28,7 @@ import org.quorate.membership.priority.Threads;
 import org.quorate.membership.setup.Advice;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.ForcedQuorum;
+import org.quorate.pair.LoneStart;
 import org.quorate.pair.PairController;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;

@@ -1,13 +1,12 @@
 package org.quorate.decision.fencing;
 
-import java.util.regex.Pattern;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.quorate.agent.FenceDevice;
 import org.quorate.decision.situation.DefinitionDigests;

@@ -1,22 +1,21 @@
 package org.quorate.decision.fencing;
 
-import org.quorate.state.Evidence;
-import java.util.function.Predicate;
-import org.quorate.model.ResourceId;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOrder;
 import org.quorate.membership.NodeName;
+import org.quorate.model.ResourceId;
 import org.quorate.rules.ClusterOptions;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Evidence;
 import org.quorate.state.NodeStatus;
 
 /**

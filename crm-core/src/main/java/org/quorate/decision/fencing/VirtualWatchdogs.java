@@ -1,7 +1,5 @@
 package org.quorate.decision.fencing;
 
-import org.quorate.model.Danger;
-
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -11,6 +9,7 @@ import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
 import org.quorate.model.Configuration;
+import org.quorate.model.Danger;
 import org.quorate.model.MetaAttributes;
 import org.quorate.model.MetaAttributes.Exclusivity;
 import org.quorate.model.NvSet;

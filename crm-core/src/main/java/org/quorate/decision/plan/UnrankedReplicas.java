@@ -1,14 +1,13 @@
 package org.quorate.decision.plan;
 
-import org.quorate.model.Danger;
-
-import org.quorate.model.AgentName;
-import org.quorate.model.Claim;
-import org.quorate.state.ClusterState;
-import org.quorate.model.DataPosition;
-import org.quorate.rules.EffectiveAttributes;
 import java.time.Instant;
 import java.util.List;
+import org.quorate.model.AgentName;
+import org.quorate.model.Claim;
+import org.quorate.model.Danger;
+import org.quorate.model.DataPosition;
+import org.quorate.rules.EffectiveAttributes;
+import org.quorate.state.ClusterState;
 
 /**
  * Finds replicas that can be promoted although they lack acknowledged writes, and nothing would tell.

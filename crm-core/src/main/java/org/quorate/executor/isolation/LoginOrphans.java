@@ -3,10 +3,10 @@ package org.quorate.executor.isolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.quorate.executor.linux.ProcessTable;
 import org.quorate.executor.linux.ProcessTable.Stat;
-import java.util.Set;
 
 /**
  * Finds what {@code su} has taken out of a unit of systemd. PAM moves such a process into a login session,

@@ -1,7 +1,5 @@
 package org.quorate.decision.fencing;
 
-import org.quorate.model.Danger;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.NOON;
 
@@ -11,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.quorate.model.Danger;
 import org.quorate.model.Problem;
 import org.quorate.state.Boot;
 import org.quorate.state.NodeStatus.Isolation;

@@ -1,22 +1,23 @@
 package org.quorate.executor.fencing;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.quorate.executor.ExecutorFixture;
-import org.quorate.executor.FakeFenceAgent;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
 import org.quorate.agent.FenceOrder;
 import org.quorate.agent.FenceOutcome;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.io.TempDir;
-import static org.awaitility.Awaitility.await;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import java.util.TreeMap;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.quorate.executor.ExecutorFixture;
+import org.quorate.executor.FakeFenceAgent;
 
 /** VMware's agents call a suspended guest off. */
 class SuspendedGuestTest {

@@ -1,11 +1,10 @@
 package org.quorate.membership.heartbeat;
 
-import java.util.LinkedHashSet;
-import java.util.SequencedSet;
-
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import org.quorate.membership.BootTag;
 import org.quorate.membership.NodeStanding;
 import org.quorate.membership.Timings;

@@ -1,24 +1,22 @@
 package org.quorate.simulation.world;
 
-import org.quorate.node.JoinConditions;
-import org.quorate.state.ownership.Pairs;
-
-import org.quorate.pair.LoneStart;
-
 import java.util.TreeMap;
 import org.quorate.agent.ExitCode;
 import org.quorate.agent.FenceOrder;
 import org.quorate.agent.FenceOutcome;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
+import org.quorate.node.JoinConditions;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.ForcedQuorum;
+import org.quorate.pair.LoneStart;
 import org.quorate.pair.PairController;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
 import org.quorate.pair.PairState;
 import org.quorate.pair.Sight;
 import org.quorate.state.Warrant;
+import org.quorate.state.ownership.Pairs;
 
 /** Steps the {@link PairController} of one life, and performs its effects as the daemon does. */
 final class SimulatedPairKeeper {
