@@ -111,11 +111,12 @@ public final class LocalExecutor implements AutoCloseable {
         validations = new Validations(launcher, catalog);
         alerts = new AlertRunner(launcher);
         var attempts = new FenceAttempts(launcher, catalog);
+        var unfencing = new Unfencing(settings.devices(), attempts);
         traces = ResourceTraces.open(settings);
         processes = new ResourceProcesses(settings.nodeToken(), cgroups, traces);
         pauses = new Pauses(Pauses.Guarding.of(settings), cgroups, traces, new Resumes());
-        var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts),
-                new Unfencing(settings.devices(), attempts), units,
+        var agents = Operations.of(launcher, new RegisteredDevices(settings.devices(), attempts), unfencing,
+                units,
                 new LocalChecks(settings.folders().agentState(), new ScriptChecks(launcher), this::say));
         var held = new HeldProcesses(processes, units.held(), settings);
         var mounts = new MountedDevices(launcher);
@@ -123,12 +124,11 @@ public final class LocalExecutor implements AutoCloseable {
         escapes = new EscapedServices(held, traces, mounts, launcher.files(), this::say);
         confinement = new Confinement(settings.folders().run(), cgroups, processes, traces, escapes);
         operations = new TimedOperations(InstantSource.system(), (call, run) -> perform(call, run, thorough));
-        monitors = new RecurringMonitors(operations, jobs, timer,
-                call -> watched(call, held),
+        monitors = new RecurringMonitors(operations, jobs, timer, call -> watched(call, held),
                 reports.monitors());
         runner = new ProcessAgentRunner(new Reloads(operations, catalog, timer), jobs, monitors, traces,
                 reports.operations());
-        fencing = new ProcessFenceRunner(attempts, reports.fencing());
+        fencing = new ProcessFenceRunner(attempts, unfencing, reports.fencing());
         var _ = timer.scheduleWithFixedDelay(throttle::update, THROTTLE_SECONDS, THROTTLE_SECONDS,
                 TimeUnit.SECONDS);
         var _ = timer.scheduleWithFixedDelay(pauses::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);

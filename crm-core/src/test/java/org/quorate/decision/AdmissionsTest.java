@@ -38,7 +38,13 @@ class AdmissionsTest {
     }
 
     @Test
-    void exemptsFenceDevicesAndResourcesThatNeedNoUnfencing() {
+    void aDeviceUnfencesTheNodeThatStartsIt() {
+        assertThat(admission(SHARED_DISK, "scsi").devices()).extracting(FenceDevice::id)
+                .containsExactly("scsi");
+    }
+
+    @Test
+    void exemptsOtherNodesDevicesAndResourcesThatNeedNoUnfencing() {
         assertThat(admission(SHARED_DISK, "b")).isEqualTo(Admission.FREE);
         assertThat(admission(SHARED_DISK, "other")).isEqualTo(Admission.FREE);
         assertThat(admission(SHARED_DISK + "property fencing-enabled=false\n", "a"))

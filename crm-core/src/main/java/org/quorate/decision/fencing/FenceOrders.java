@@ -49,7 +49,8 @@ public final class FenceOrders {
         var delay = FencingDelay.of(state, attributes, fence.target());
         return Optional
                 .of(new FenceOrder(found, action(fence.kind()), fence.target().value(), fence.timeout(),
-                        delay, trust.unproved(method, fence.target())));
+                        delay, trust.unproved(method, fence.target()),
+                        Optional.of(Admissions.shooter(state, attributes, method, fence.by()))));
     }
 
     public static NodeFacts facts(ClusterState state, NodeName node) {

@@ -95,26 +95,29 @@ public final class Shots {
         var facts = FenceOrders.facts(state, self);
         return devices.usable(peer, facts).stream().filter(devices::cutsPower)
                 .filter(method -> trust.refutation(method, peer).isEmpty())
-                .map(method -> shot(configuration, method.name(), devices.of(method, facts), peer,
-                        trust.unproved(method, peer)))
+                .map(method -> shot(configuration, method.name(),
+                        new FenceOrder(devices.of(method, facts), FenceAction.OFF, peer.value(),
+                                ClusterOptions.of(configuration).fencing().timeout(), Duration.ZERO,
+                                trust.unproved(method, peer),
+                                Optional.of(Admissions.shooter(state, attributes, method, self)))))
                 .toList();
     }
 
     /** A fabric device in the same level gives no access back: the peer asks for that after its reboot. */
-    private static Shot shot(Configuration configuration, ResourceId name, List<FenceDevice> devices,
-            NodeName peer, Set<String> unproved) {
-        var timeout = ClusterOptions.of(configuration).fencing().timeout();
+    private static Shot shot(Configuration configuration, ResourceId name, FenceOrder plain) {
+        var devices = plain.devices();
         var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
         boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
                 || switches.stream().anyMatch(Shots::leavesOff)
                 || WitnessAgents.isWitness(configuration, name);
         boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
-        var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, peer.value(),
-                timeout, Duration.ZERO, unproved);
+        var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, plain.target(),
+                plain.timeout(), Duration.ZERO, plain.unproved(), plain.shooter());
         return new Shot(name, off, staysOff || resets
                 ? Optional.empty()
                 : Optional
-                        .of(new FenceOrder(switches, FenceAction.ON, peer.value(), timeout, Duration.ZERO)));
+                        .of(new FenceOrder(switches, FenceAction.ON, plain.target(), plain.timeout(),
+                                Duration.ZERO)));
     }
 
     private static boolean leavesOff(FenceDevice device) {

@@ -37,6 +37,7 @@ public final class ProcessFenceRunner implements FenceRunner {
             "fence_vmware_soap", "fence_vmware_vcloud");
 
     private final FenceAttempts attempts;
+    private final Unfencing unfencing;
     private final HostChecks hosts;
     private final BiConsumer<Long, FenceOutcome> report;
     private final Map<Long, AgentRun> open = new ConcurrentHashMap<>();
@@ -52,8 +53,10 @@ public final class ProcessFenceRunner implements FenceRunner {
 
     private record Outlet(FenceDevice device, String target) {}
 
-    public ProcessFenceRunner(FenceAttempts attempts, BiConsumer<Long, FenceOutcome> report) {
+    public ProcessFenceRunner(FenceAttempts attempts, Unfencing unfencing,
+            BiConsumer<Long, FenceOutcome> report) {
         this.attempts = attempts;
+        this.unfencing = unfencing;
         this.hosts = new HostChecks(attempts);
         this.report = report;
     }
@@ -157,6 +160,9 @@ public final class ProcessFenceRunner implements FenceRunner {
         if (order.action() == FenceAction.STATUS && !parts.stream().allMatch(this::tellsPower)) {
             return new FenceOutcome.NoStatus();
         }
+        // A switch may cut the target off although it cannot admit this node, so the shot is tried anyway.
+        order.shooter().flatMap(by -> unfencing.refusal(by.node(), by.admission(), order.timeout(), run))
+                .ifPresent(why -> LOG.warn("the fencing of {} may fail: {}", order.target(), why));
         for (var part : parts) {
             var refusal = hosts.refusal(order.call(part.device(), order.action()), part.metadata(), run)
                     .or(() -> lackOfProof(order, part, run));

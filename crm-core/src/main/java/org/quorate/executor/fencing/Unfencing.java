@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.quorate.agent.Admission;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.FenceAction;
@@ -21,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Unfences this node with the devices that require it. That happens before the first resource that needs them
- * starts, and again when a device's definition changes. A file in the run folder records it until the next
- * boot.
+ * starts or the node uses them, and again when a device's definition changes. A file in the run folder
+ * records it until the next boot.
  *
  * <p>A node that was fenced since then is not unfenced until it reboots. It may still hold unwritten data, or
  * write late. The file names the node's last fencing at that time, so no two machines' clocks are compared.
@@ -46,9 +47,14 @@ public final class Unfencing {
 
     /** Unfences this node if needed. Returns the reason if the call must not run here. */
     public Optional<String> refusal(AgentCall call, AgentRun run) {
-        for (var device : call.admission().devices()) {
+        return refusal(call.meta().getOrDefault("on_node", ""), call.admission(), call.timeout(), run);
+    }
+
+    Optional<String> refusal(String node, Admission admission, Duration timeout, AgentRun run) {
+        for (var device : admission.devices()) {
             if (isNeeded(device)) {
-                var refusal = unfence(call, device, run);
+                var refusal = unfence(new FenceCall(device, FenceAction.ON, node, timeout),
+                        admission.cutOffAt(), run);
                 if (refusal.isPresent()) {
                     return refusal;
                 }
@@ -72,12 +78,13 @@ public final class Unfencing {
     }
 
     /** Synchronized, so that one start unfences and the others find it done. */
-    private synchronized Optional<String> unfence(AgentCall call, FenceDevice device, AgentRun run) {
+    private synchronized Optional<String> unfence(FenceCall on, Instant cutOffAt, AgentRun run) {
+        var device = on.device();
         var mark = folder.resolve(device.id() + ".on");
         try {
             if (Files.exists(mark)) {
                 var lines = Files.readAllLines(mark);
-                if (isCutOffSince(mark, lines, call.admission().cutOffAt())) {
+                if (isCutOffSince(mark, lines, cutOffAt)) {
                     return Optional.of(
                             "this node was cut off by fencing and has not been restarted since; reboot it");
                 }
@@ -85,14 +92,13 @@ public final class Unfencing {
                     return Optional.empty();
                 }
             }
-            var node = call.meta().getOrDefault("on_node", "");
-            var outcome = attempts.run(new FenceCall(device, FenceAction.ON, node, call.timeout()), run);
+            var outcome = attempts.run(on, run);
             if (!(outcome instanceof FenceOutcome.Done)) {
                 return Optional.of("fence device " + device.id() + " did not unfence this node: " + outcome);
             }
-            LOG.info("unfenced device={} node={}", device.id(), node);
+            LOG.info("unfenced device={} node={}", device.id(), on.target());
             Files.createDirectories(folder);
-            Files.writeString(mark, definition(device) + "\n" + call.admission().cutOffAt());
+            Files.writeString(mark, definition(device) + "\n" + cutOffAt);
             return Optional.empty();
         } catch (IOException e) {
             return Optional

@@ -31,10 +31,10 @@ public interface Operations {
                     : explained.run(call, run);
         };
         var agents = new RepeatedOperations(byKind);
-        return (call, run) -> call.agent().standard().equals("stonith")
-                ? devices.run(call, run)
-                : unfencing.refusal(call, run)
-                        .<AgentOutcome>map(why -> new AgentOutcome.Exited(ExitCode.ERROR, why, ""))
-                        .orElseGet(() -> agents.run(call, run));
+        return (call, run) -> unfencing.refusal(call, run)
+                .<AgentOutcome>map(why -> new AgentOutcome.Exited(ExitCode.ERROR, why, ""))
+                .orElseGet(() -> call.agent().standard().equals("stonith")
+                        ? devices.run(call, run)
+                        : agents.run(call, run));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +58,8 @@ class ProcessFenceRunnerTest {
 
     private FenceOutcome fenceUnproved(String power) {
         return fence(new FenceOrder(List.of(device("f1", Map.of("pcmk_host_list", "n2", "power", power))),
-                FenceAction.REBOOT, "n2", Duration.ofSeconds(20), Duration.ZERO, Set.of("f1")));
+                FenceAction.REBOOT, "n2", Duration.ofSeconds(20), Duration.ZERO, Set.of("f1"),
+                Optional.empty()));
     }
 
     private FenceOutcome fence(FenceOrder order) {

@@ -1,6 +1,7 @@
 package org.quorate.executor.fencing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +22,10 @@ import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.AgentOutcome;
 import org.quorate.agent.ExitCode;
+import org.quorate.agent.FenceAction;
 import org.quorate.agent.FenceDevice;
+import org.quorate.agent.FenceOrder;
+import org.quorate.agent.FenceOutcome;
 import org.quorate.executor.ExecutorFixture;
 import org.quorate.executor.FakeFenceAgent;
 import org.quorate.model.AgentName;
@@ -62,6 +68,21 @@ class UnfencingTest {
         start(Instant.EPOCH, Map.of("devices", "/dev/new"));
 
         assertThat(device.asked()).hasSize(2);
+    }
+
+    /** fence_scsi takes another node's key away only for a node that has one. */
+    @Test
+    void aNodeThatRunsNothingIsUnfencedBeforeItFences() throws IOException {
+        var scsi = new FenceDevice("scsi", "fence_test", new TreeMap<>(Map.of("pcmk_host_list", "n1,n2")));
+        var shooter = new FenceOrder.Shooter("n1", new Admission(List.of(scsi), Instant.EPOCH));
+
+        shop.executor.fencing().fence(1,
+                new FenceOrder(List.of(scsi), FenceAction.OFF, "n2", Duration.ofSeconds(20),
+                        Duration.ZERO, Set.of(), Optional.of(shooter)));
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> shop.fenced.get(1L) instanceof FenceOutcome.Done);
+        assertThat(device.asked()).containsExactly("action=on nodename=n1 plug=n1 ",
+                "action=off nodename=n2 plug=n2 ");
     }
 
     @Test
