@@ -30,7 +30,7 @@ public final class PowerSwitch implements AutoCloseable {
             set -e
             [ ! -e /run/sbin ] || exit 0
             mkdir -p /run/sbin /run/real-sbin /run/disk/power
-            mount --bind /usr/sbin /run/real-sbin
+            mount --bind --make-private /usr/sbin /run/real-sbin
             ln -s /run/real-sbin/* /run/sbin/
             cat >/run/sbin/fence_lab <<'END'
             #!/bin/sh
