@@ -51,9 +51,15 @@ public final class PunctualityJson {
         return duration.toMillis() + "ms";
     }
 
-    /** Advice on priorities; empty if none is needed. */
-    static List<String> advice(Punctuality punctuality, Timings inForce) {
-        return ofPriority(punctuality.heartbeats().urgency(), inForce.failureDetection()).stream().toList();
+    /**
+     * Advice on priorities; empty if none is needed. A machine with one processor can get no more than
+     * niceness, and the cluster finds the failure detection that it needs, unless the user has set one.
+     */
+    static List<String> advice(Punctuality punctuality, Timings inForce, boolean isDetectionSet) {
+        var urgency = punctuality.heartbeats().urgency();
+        return urgency == ThreadPriority.FAVOURED && !isDetectionSet
+                ? List.of()
+                : ofPriority(urgency, inForce.failureDetection()).stream().toList();
     }
 
     private static Optional<String> ofPriority(ThreadPriority urgency, Duration detection) {

@@ -15,9 +15,19 @@ class PunctualityJsonTest {
     private static final Timings CALM = Timings.from(Timings.CALM_WITHOUT_PRIORITY);
 
     private static List<String> advice(ThreadPriority urgency, Timings inForce) {
+        return advice(urgency, inForce, true);
+    }
+
+    private static List<String> advice(ThreadPriority urgency, Timings inForce, boolean isDetectionSet) {
         var vitals = new Vitals(urgency, Duration.ZERO, Duration.ZERO, new TreeMap<>(), 0, 0);
         return PunctualityJson.advice(
-                new Punctuality(vitals, urgency, Duration.ZERO, Duration.ZERO), inForce);
+                new Punctuality(vitals, urgency, Duration.ZERO, Duration.ZERO), inForce, isDetectionSet);
+    }
+
+    @Test
+    void aSmallMachineIsNotToldToSetWhatTheClusterFindsItself() {
+        assertThat(advice(ThreadPriority.FAVOURED, Timings.DEFAULT, false)).isEmpty();
+        assertThat(advice(ThreadPriority.NONE, Timings.DEFAULT, false)).hasSize(1);
     }
 
     @Test
