@@ -29,15 +29,10 @@ public record LoneStart(NodeName peer, List<FenceOrder> questions) {
     /** Empty if the node need not wait, or has neither a device nor a witness to ask. */
     public static Optional<LoneStart> of(Sight sight, NodeName self, Instant now) {
         var state = sight.state();
-        return peerLeftBehind(state, self).filter(_ -> !sight.own().isCurrent() && hasData(state))
+        return Pairs.peerLeftBehind(state, self).filter(_ -> !sight.own().isCurrent() && hasData(state))
                 .map(peer -> new LoneStart(peer, PowerQuestions.toEverySwitch(state, self, peer, now)))
                 .filter(start -> !start.questions().isEmpty()
                         || WitnessUse.device(state, self, now).isPresent());
-    }
-
-    /** The other node of a pair in which this one is the sole voter. */
-    public static Optional<NodeName> peerLeftBehind(ClusterState state, NodeName self) {
-        return Pairs.peer(state, self).filter(peer -> !state.voters().allow(peer));
     }
 
     private static boolean hasData(ClusterState state) {

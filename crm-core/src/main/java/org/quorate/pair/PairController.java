@@ -143,7 +143,7 @@ public final class PairController {
             waiting = isSilent() ? UNWRITABLE : "";
             return;
         }
-        if (LoneStart.peerLeftBehind(sight.state(), self).isPresent()) {
+        if (Pairs.peerLeftBehind(sight.state(), self).isPresent()) {
             waiting = loneStart.filter(_ -> isSilent()).map(LoneStart::why).orElse("");
             loneStart.filter(start -> isSilent() && start.isQuestionDue(attempts, now)).ifPresent(start -> {
                 attempts = attempts.failed().asked(now);

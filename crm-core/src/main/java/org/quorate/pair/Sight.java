@@ -12,6 +12,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
 import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
 
 /**
  * What a node knows at one moment.
@@ -40,7 +41,7 @@ public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view
 
     /** For how long no majority has answered. A sole voter is its own majority, and misses its peer. */
     Duration silence(NodeName self) {
-        return LoneStart.peerLeftBehind(state, self)
+        return Pairs.peerLeftBehind(state, self)
                 .map(peer -> view.heard().getOrDefault(peer, PossibleOwner.FOR_EVER))
                 .orElse(view.contactAge());
     }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.quorate.agent.FenceDevice;
 import org.quorate.decision.fencing.WitnessUse;
 import org.quorate.membership.NodeName;
-import org.quorate.pair.LoneStart;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
@@ -14,6 +13,7 @@ import org.quorate.state.WitnessStanding;
 import org.quorate.state.WitnessTerms;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
+import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Witnesses;
 
 /**
@@ -61,7 +61,7 @@ public record WitnessSight(ClusterState state, Self self, Optional<FenceDevice> 
 
     /** Whether it is the sole voter of a pair, and this daemon has not joined. */
     boolean startsAlone() {
-        return !hasJoined() && LoneStart.peerLeftBehind(state, self.node()).isPresent();
+        return !hasJoined() && Pairs.peerLeftBehind(state, self.node()).isPresent();
     }
 
     /**

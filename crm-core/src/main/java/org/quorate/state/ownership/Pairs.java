@@ -77,6 +77,11 @@ public final class Pairs {
                 : Optional.empty();
     }
 
+    /** The other node of a pair in which this one is the sole voter. */
+    public static Optional<NodeName> peerLeftBehind(ClusterState state, NodeName self) {
+        return peer(state, self).filter(peer -> !state.voters().allow(peer));
+    }
+
     /**
      * Whether the peer certainly does not act. Of two nodes that have left, only the first is out. Otherwise
      * both would go on alone after the cluster was stopped.
