@@ -131,7 +131,8 @@ class FencingIT {
         var lost = lose().name();
 
         var number = lost.substring(1);
-        assertThat(power.asked()).containsExactly("status " + lost + " " + lost,
+        // The broken device still owes its "on", so it may also be asked for that just after the loss.
+        assertThat(power.asked().stream().distinct()).containsExactly("status " + lost + " " + lost,
                 "off " + lost + " l" + number,
                 "off " + lost + " r" + number, "on " + lost + " l" + number, "on " + lost + " r" + number);
     }
