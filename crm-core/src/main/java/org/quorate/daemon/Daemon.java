@@ -345,6 +345,13 @@ final class Daemon implements AutoCloseable {
         return new Punctuality(membership.vitals(), loop.urgency(), loop.delay(), effects.guardLeft());
     }
 
+    /** Ends the daemon after a failure that no thread has caught, unless its log gets over that. */
+    void uncaught(Thread thread, Throwable failure) {
+        if (!membership.recoversFrom(failure)) {
+            Crash.end(thread, failure);
+        }
+    }
+
     /** Waits until the daemon must exit, and returns the reason. */
     String await() throws InterruptedException {
         try {

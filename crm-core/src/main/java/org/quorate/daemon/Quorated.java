@@ -191,6 +191,7 @@ public final class Quorated {
         };
         try (var daemon = Daemon.start(settings, guardians)) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> leave(daemon)));
+            Thread.setDefaultUncaughtExceptionHandler(daemon::uncaught);
             OrdinaryThreads.favour();
             HeapKeeper.start(daemon);
             var mark = new RestartMark(settings.folders().run());

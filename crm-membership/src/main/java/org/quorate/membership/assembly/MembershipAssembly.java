@@ -210,6 +210,11 @@ public final class MembershipAssembly implements Membership {
         return epochs;
     }
 
+    /** See {@link ReopeningLog#recoversFrom}. */
+    public boolean recoversFrom(Throwable failure) {
+        return log.recoversFrom(failure);
+    }
+
     @Override
     public void incarnation(Incarnation mine) {
         heartbeats.post(new HeartbeatEvent.IncarnationTaken(mine));

@@ -14,6 +14,9 @@ sealed interface Breakdown {
      */
     record NotAddedYet(String why) implements Breakdown {}
 
+    /** Ratis could not start a thread ({@link ThreadShortage}). */
+    record NoThread(String why) implements Breakdown {}
+
     /** Ratis has closed the replica. It gives no reason, and does so on a full disk too. */
     record ClosedItself(String why) implements Breakdown {}
 }

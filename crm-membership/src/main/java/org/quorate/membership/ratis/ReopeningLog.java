@@ -84,6 +84,15 @@ public final class ReopeningLog implements AgreedLog {
         open().ifPresent(log -> log.stand(silentLeader, term));
     }
 
+    /** Whether the replica only lacked a thread. It is then opened anew as soon as there is room. */
+    public boolean recoversFrom(Throwable failure) {
+        boolean isShortage = ThreadShortage.explains(failure);
+        if (isShortage) {
+            replica.brokeDown(new Breakdown.NoThread(ThreadShortage.WHY));
+        }
+        return isShortage;
+    }
+
     /** See {@link LocalReplica#suspend}. */
     public Optional<LocalReplica.Closed> suspend() {
         return replica.suspend();

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Closes and opens this node's replica: while a pair decides to go on alone, and while the disk cannot be
- * written. To the rest of the daemon that is a log which stands still. Thread-safe.
+ * written or no thread started. To the rest of the daemon that is a log which stands still. Thread-safe.
  */
 final class ReplicaOpenings {
 
@@ -153,20 +153,23 @@ final class ReplicaOpenings {
         return settings.groupFolder(last().marker()).resolve("current").resolve(TermFile.NAME);
     }
 
-    /** Ratis gives no reason when it closes a replica, so the disk is asked whether it was the cause. */
-    private void brokeDown(Breakdown breakdown) {
+    /** Ratis gives no reason when it closes a replica, so the machine is asked whether it was the cause. */
+    void brokeDown(Breakdown breakdown) {
         inTurnAfter(Duration.ZERO, () -> {
-            var ofDisk = disk.obstacle();
-            if (breakdown instanceof Breakdown.ClosedItself && ofDisk.isEmpty()) {
+            var ofThreads = ThreadShortage.now();
+            var obstacle = disk.obstacle().or(() -> ofThreads);
+            if (breakdown instanceof Breakdown.ClosedItself && obstacle.isEmpty()) {
                 listener.failed(breakdown.why());
             } else if (opened.isDone()) {
                 withdraw();
-                if (breakdown instanceof Breakdown.NotAddedYet && ofDisk.isEmpty()) {
+                if (breakdown instanceof Breakdown.NotAddedYet && obstacle.isEmpty()) {
                     listener.notice(breakdown.why());
                 } else {
-                    noteFault(ofDisk.orElse(breakdown.why()));
+                    noteFault(obstacle.orElse(breakdown.why()));
                 }
-                last().close();
+                if (ofThreads.isEmpty()) {
+                    last().close();
+                }
                 inTurnAfter(TRY_AGAIN, this::reopen);
             }
         });
@@ -200,9 +203,9 @@ final class ReplicaOpenings {
     }
 
     private void awaitClosedAndWritable() throws IOException {
-        var why = last().closeInTime()
+        var why = ThreadShortage.now().or(() -> last().closeInTime()
                 ? disk.obstacle()
-                : Optional.of(settings.dataFolder() + " does not answer");
+                : Optional.of(settings.dataFolder() + " does not answer"));
         if (why.isPresent()) {
             throw new IOException(why.get());
         }

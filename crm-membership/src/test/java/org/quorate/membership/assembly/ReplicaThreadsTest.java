@@ -1,15 +1,18 @@
 package org.quorate.membership.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.util.Daemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.quorate.membership.Leadership;
 
 /**
  * A replica that wins an election while it closes leaves a thread that fails on the closed log. The daemon
@@ -42,6 +45,23 @@ class ReplicaThreadsTest {
         }
 
         assertThat(reachedTheDaemon).containsExactly("in use", "out of memory", "ours", "reopened");
+    }
+
+    @Test
+    void aReplicaThatGotNoThreadIsOpenedAnew(@TempDir Path folder) throws Exception {
+        var noThread = new OutOfMemoryError("unable to create native thread: possibly out of memory");
+        try (var cluster = new TestCluster(folder, "n1").insecure()) {
+            var membership = cluster.start("n1").membership();
+            assertThat(membership.recoversFrom(noThread)).as("outside Ratis").isFalse();
+
+            noThread.setStackTrace(
+                    new StackTraceElement[]{new StackTraceElement(Daemon.class.getName(), "start", null, 1)});
+            assertThat(membership.recoversFrom(new CompletionException(noThread))).isTrue();
+
+            await().atMost(TestCluster.LIMIT).until(() -> membership.view().logFault().isPresent());
+            await().atMost(TestCluster.LIMIT).until(() -> membership.view().logFault().isEmpty()
+                    && membership.log().leadership() instanceof Leadership.Leads);
+        }
     }
 
     /** Opens the replica from a thread of that group, and returns the group that Ratis makes for it. */
