@@ -132,9 +132,11 @@ class FencingIT {
 
         var number = lost.substring(1);
         // The broken device still owes its "on", so it may also be asked for that just after the loss.
-        assertThat(power.asked().stream().distinct()).containsExactly("status " + lost + " " + lost,
-                "off " + lost + " l" + number,
-                "off " + lost + " r" + number, "on " + lost + " l" + number, "on " + lost + " r" + number);
+        var question = "status " + lost + " " + lost;
+        assertThat(power.asked()).startsWith(question).filteredOn(asked -> !asked.equals(question))
+                .containsExactly("off " + lost + " l" + number,
+                        "off " + lost + " r" + number, "on " + lost + " l" + number,
+                        "on " + lost + " r" + number);
     }
 
     @Test
