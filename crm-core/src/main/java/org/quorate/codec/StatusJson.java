@@ -18,10 +18,7 @@ import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 import org.quorate.status.TransitionStatus;
 
-/**
- * The reply of {@code /v1/status}. A field may be absent when read: the daemon can be from an earlier release
- * than the shell.
- */
+/** The reply of {@code /v1/status}. */
 public final class StatusJson {
 
     private StatusJson() {}
@@ -38,7 +35,7 @@ public final class StatusJson {
                 .put("settled", status.transition().isSettled()).put("transition", json(status.transition()))
                 .putUnlessEmpty("pending", list(status.transition().pending(), StatusJson::json))
                 .putUnlessEmpty("maintenance", Json.of(remarks.isInMaintenance()))
-                .put("graces", remarks.hasGraces()).putUnlessEmpty("unsafe", texts(remarks.unsafe()))
+                .putUnlessEmpty("unsafe", texts(remarks.unsafe()))
                 .putUnlessEmpty("notes", texts(remarks.notes()))
                 .putUnlessEmpty("disproved", texts(remarks.disproved()))
                 .putUnlessEmpty("endangered", texts(remarks.endangered()))
@@ -53,7 +50,7 @@ public final class StatusJson {
                 in.text("version", ""),
                 in.text("logFile", ""), in.maybe("at").map(JsonAt::instant).orElse(Instant.EPOCH),
                 in.whole("revision", 0), in.whole("index", 0), in.whole("configurationVersion", 0));
-        var remarks = new ClusterStatus.Remarks(in.flag("maintenance", false), in.flag("graces", true),
+        var remarks = new ClusterStatus.Remarks(in.flag("maintenance", false),
                 in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text),
                 in.list("disproved", JsonAt::text), in.list("endangered", JsonAt::text));
         return new ClusterStatus(source, quorum(part(in, "quorum"), in.maybe("dc").map(JsonAt::text)),

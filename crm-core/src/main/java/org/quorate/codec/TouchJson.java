@@ -7,7 +7,7 @@ import org.quorate.model.text.EnumWords;
 import org.quorate.status.Lapse;
 import org.quorate.status.Touch;
 
-/** The fields {@code lapses} and {@code links} of the status. An earlier release has neither. */
+/** The fields {@code lapses} and {@code links} of the status.  */
 final class TouchJson {
 
     private TouchJson() {}

@@ -33,7 +33,7 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
      * @param disproved the evidence against a fence device that it relies on, each with its remedy
      * @param endangered the resources that are unsafe although nobody has chosen that
      */
-    public record Remarks(boolean isInMaintenance, boolean hasGraces, List<String> unsafe,
+    public record Remarks(boolean isInMaintenance, List<String> unsafe,
             List<String> notes, List<String> disproved, List<String> endangered) {}
 
     public Optional<NodeLine> node(String name) {
@@ -44,12 +44,11 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
         return nodes.stream().map(NodeLine::name).toList();
     }
 
-    /** The version that each member runs. One that reports none is older than 0.2.0. */
+    /** The version that each member runs.  */
     public SortedMap<String, String> versions() {
         var versions = new TreeMap<String, String>();
         nodes.stream().filter(NodeLine::isMember).forEach(node -> versions.put(node.name(),
-                node.life().map(NodeLine.Life::version).filter(text -> !text.isEmpty()).orElse("before "
-                        + "0.2.0")));
+                node.life().map(NodeLine.Life::version).orElseThrow()));
         return versions;
     }
 

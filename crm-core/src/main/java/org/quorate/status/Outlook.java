@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record Outlook(String oneMoreLoss, List<String> exposed, Optional<LastFailover> lastFailover) {
 
-    /** For the past, and from an older daemon. */
+    /** For the past, and for a CIB file. */
     public static final Outlook NONE = new Outlook("", List.of(), Optional.empty());
 
     /** For a daemon that did not answer in time. */

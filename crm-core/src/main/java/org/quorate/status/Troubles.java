@@ -14,7 +14,7 @@ import org.quorate.state.OpRecord;
 public record Troubles(List<Warning> warnings, List<Failure> failures, List<String> unknownOn,
         List<String> blocked, List<Consent> consents) {
 
-    /** The failures without the degraded results, which are listed among them for older shells. */
+    /** The failures without the degraded results, which are warnings too. */
     public List<Failure> realFailures() {
         return failures.stream().filter(failure -> failure.last()
                 .filter(last -> OpRecord.isDegraded(last.exit())).isEmpty()).toList();

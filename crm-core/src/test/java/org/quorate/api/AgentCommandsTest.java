@@ -125,6 +125,7 @@ class AgentCommandsTest {
     @CsvSource({"WATCHDOG,down", "GUARDIAN,member", "NONE,member"})
     void aLostNodeIsUncleanWhileItsResourcesNeedFencing(NodeStatus.Isolation isolation, String expected) {
         loseAnOwner(isolation);
+        endTheGrace();
 
         assertThat(stateOfPeer()).contains("in_ccm=\"false\"", "crmd=\"offline\"",
                 "expected=\"" + expected + "\"");
@@ -132,14 +133,17 @@ class AgentCommandsTest {
 
     @Test
     void aLostNodeWithAWatchdogIsUncleanDuringItsGrace() {
-        apply(new Command.TurnOnGraces(Instant.EPOCH));
         loseAnOwner(NodeStatus.Isolation.WATCHDOG);
         assertThat(stateOfPeer()).contains("crmd=\"offline\"", "expected=\"member\"");
 
-        long lostAt = Objects.requireNonNull(shell.control.state().nodes().get(FakeControl.N2)).changedAt();
-        apply(new Command.SilenceNoted(FakeControl.N2, lostAt, Duration.ofSeconds(5), Instant.EPOCH));
+        endTheGrace();
 
         assertThat(stateOfPeer()).contains("expected=\"down\"");
+    }
+
+    private void endTheGrace() {
+        long lostAt = Objects.requireNonNull(shell.control.state().nodes().get(FakeControl.N2)).changedAt();
+        apply(new Command.SilenceNoted(FakeControl.N2, lostAt, Duration.ofSeconds(5), Instant.EPOCH));
     }
 
     private String stateOfPeer() {

@@ -90,6 +90,7 @@ public final class FakeControl implements ClusterControl {
                     NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST),
                     Instant.EPOCH));
         }
+        apply(new Command.TurnOnGraces(Instant.EPOCH));
     }
 
     /** Simulates a loss of quorum. */

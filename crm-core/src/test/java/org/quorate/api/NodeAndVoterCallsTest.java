@@ -92,16 +92,6 @@ class NodeAndVoterCallsTest extends RoutesFixture {
     }
 
     @Test
-    void turnsGracesOnOnce() {
-        assertThat(json(get("/v1/status")).flag("graces", true)).isFalse();
-
-        assertThat(post("/v1/cluster/graces", "{}").status()).isEqualTo(200);
-
-        assertThat(json(get("/v1/status")).flag("graces", false)).isTrue();
-        assertThat(json(post("/v1/cluster/graces", "{}")).flag("duplicate", false)).isTrue();
-    }
-
-    @Test
     void doesNotStopANodeWithSomethingUnmanagedOnIt() {
         post("/v1/edit", PUT_WEB);
         control.runs("web", FakeControl.N1, new Activity.Active(Role.STARTED));

@@ -21,7 +21,7 @@ import org.quorate.crmsh.lab.Poller;
 
 /**
  * Upgrades a cluster node by node as docs/operate/upgrade.md describes, and uses it with mixed versions. It
- * takes one node back, if that version can read the log, and then turns graces on if they are off. It needs
+ * takes one node back, if that version can read the log. It needs
  * a build of the earlier version: {@code ./verify} makes the last release, and {@code --upgrade} each.
  */
 class UpgradeTrial {
@@ -87,7 +87,6 @@ class UpgradeTrial {
         try (var test = ClusterUnderTest.ofThree(home)) {
             var poller = test.lab().poll("10.77.0.100", 80);
             test.loadWebVip(poller);
-            boolean hadGraces = status(test).flag("graces", false);
             install(ClusterUnderTest.HOME);
             var server = test.active("web");
             var pid = test.webServerPid(server);
@@ -106,10 +105,6 @@ class UpgradeTrial {
                 install(ClusterUnderTest.HOME);
                 restart(test, server);
             }
-            if (!hadGraces) {
-                turnOnGraces(test, server);
-            }
-            assertThat(status(test).flag("graces", false)).isTrue();
             restart(test, server);
 
             assertThat(place(test)).isEqualTo(server.name());
@@ -119,12 +114,6 @@ class UpgradeTrial {
             assertThat(poller.since(begun)).isNotEmpty().allMatch(Poller.Answer::ok);
             movesAndFailsOver(test, server);
         }
-    }
-
-    private static void turnOnGraces(ClusterUnderTest test, LabNode node) throws IOException {
-        assertThat(status(test).flag("graces", true)).isFalse();
-        assertThat(test.cluster().crm(node, "cluster", "health").toString()).contains("turn-on-graces");
-        test.crm(node, "cluster", "turn-on-graces");
     }
 
     /**

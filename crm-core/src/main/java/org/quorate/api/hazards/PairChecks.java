@@ -30,7 +30,6 @@ import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voters;
-import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.ownership.Witnesses;
@@ -55,7 +54,7 @@ public record PairChecks(ClusterState state, Voters voters) {
      * A file that replaces the configuration takes no confirmation away.
      */
     public List<ConfigurationEdit> confirming(Configuration before, List<ConfigurationEdit> edits) {
-        boolean confirms = Pairs.areTwoDataNodes(voters) && mayServeApart()
+        boolean confirms = Pairs.areTwoDataNodes(voters)
                 && (!UnfencedPair.isAskedFor(before) || UnfencedPair.isConfirmed(before))
                 && edits.stream().noneMatch(PairChecks::withdraws)
                 && ConfigurationEdits.apply(before, edits) instanceof EditResult.Edited(var after)
@@ -90,7 +89,7 @@ public record PairChecks(ClusterState state, Voters voters) {
         var shared = named(configuration,
                 id -> Stopgaps.isAtLeastOne(configuration, id) && !isExclusive(configuration, id));
         var unfenced = named(configuration,
-                id -> isExclusive(configuration, id) && !waits(configuration, id));
+                id -> isExclusive(configuration, id) && !Stopgaps.needsMajority(configuration, id));
         var exclusive = exclusive(configuration);
         var parts = new ArrayList<String>();
         if (!shared.isEmpty()) {
@@ -123,7 +122,7 @@ public record PairChecks(ClusterState state, Voters voters) {
                     + "cluster add), configure a fence device that turns a node off, or set "
                     + "exclusivity=at-least-one on what keeps no data"
                     + (UnfencedPair.isUndecided(configuration)
-                            ? "; or, " + PairNotes.toConfirmUnfenced(state)
+                            ? "; or, " + PairNotes.TO_CONFIRM_UNFENCED
                             : ""))));
         }
         Observers.of(configuration).stream().filter(this::watchesVoter)
@@ -155,7 +154,7 @@ public record PairChecks(ClusterState state, Voters voters) {
 
     /** The resources that stop being at-least-one. A node that lacks the change would still start them. */
     public List<ResourceId> narrowed(Configuration before, Configuration after) {
-        return !state.hasGraces() || Stopgaps.dataNodes(state).size() != 2
+        return Stopgaps.dataNodes(state).size() != 2
                 ? List.of()
                 : after.primitives().stream().map(Resource::id)
                         .filter(id -> Stopgaps.isAtLeastOne(before, id)
@@ -179,14 +178,14 @@ public record PairChecks(ClusterState state, Voters voters) {
     }
 
     private Optional<String> obstacle(Configuration configuration) {
-        boolean isAllowed = voters.hasPairRules() || Graces.isNew(state)
-                || (state.hasGraces() && !OptionCatalog.property(configuration, Pairs.OPTION).isEmpty());
+        boolean isAllowed = voters.hasPairRules() || Pairs.beginUnasked(state)
+                || !OptionCatalog.property(configuration, Pairs.OPTION).isEmpty();
         return isAllowed
                 ? voters.all().stream()
                         .flatMap(voter -> Shots.obstacle(configuration, voter.name(), Instant.EPOCH,
                                 Witnesses.obstacle(state, voter.name()).isEmpty()).stream())
                         .findFirst()
-                : Optional.of("this upgraded cluster needs graces and " + Pairs.OPTION + "=true for that");
+                : Optional.of("this cluster needs " + Pairs.OPTION + "=true for that");
     }
 
     private boolean hasWatchdog() {
@@ -205,19 +204,12 @@ public record PairChecks(ClusterState state, Voters voters) {
     }
 
     private String exclusive(Configuration configuration) {
-        return named(configuration, id -> isExclusive(configuration, id) && waits(configuration, id));
+        return named(configuration,
+                id -> isExclusive(configuration, id) && Stopgaps.needsMajority(configuration, id));
     }
 
     private static boolean isExclusive(Configuration configuration, ResourceId id) {
         return MetaAttributes.exclusivity(configuration, id) == Exclusivity.AT_MOST_ONE;
-    }
-
-    private boolean waits(Configuration configuration, ResourceId id) {
-        return !mayServeApart() || Stopgaps.needsMajority(configuration, id);
-    }
-
-    private boolean mayServeApart() {
-        return state.hasGraces() || Graces.isNew(state);
     }
 
     private static String named(Configuration configuration, Predicate<ResourceId> which) {

@@ -36,7 +36,7 @@ public final class WatchdogGraces {
                 .filter(node -> timeout(state, node).isPositive()
                         && !SpareWatchdogs.isSetAside(state, configuration, node))
                 .min(Comparator.comparing(node -> timeout(state, node)));
-        if (!state.hasGraces() || hastiest.isEmpty()) {
+        if (hastiest.isEmpty()) {
             return List.of();
         }
         var attributes = new EffectiveAttributes(configuration, Instant.EPOCH);

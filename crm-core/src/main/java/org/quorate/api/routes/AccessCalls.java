@@ -23,9 +23,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Access;
 import org.quorate.state.Access.Right;
-import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** The calls about tokens and ACLs. */
 record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
@@ -84,7 +82,6 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
         if (!problems.isEmpty()) {
             throw new CallRefusal(Reply.INVALID, problems);
         }
-        life.ifPresent(_ -> requireUpgraded(control.state(), FeatureLevel.ZONES));
         var authority = control.state().cib().access().authority().orElseGet(control.keys()::newAuthority);
         var token = Tokens.make(authority);
         var effect = change(call, body, new Access.Grant(name,
@@ -112,23 +109,8 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
 
     private CommandSubmitter.Effect change(Call call, JsonAt body, Access.Change change)
             throws InterruptedException {
-        requireUpgraded(control.state());
         return submitting.submit(call.caller(),
                 new Command.ChangeAccess(Call.key(body), change, clock.instant()));
     }
 
-    /** An older daemon could not even read the entry. */
-    static void requireUpgraded(ClusterState state) {
-        requireUpgraded(state, FeatureLevel.ACCESS);
-    }
-
-    static void requireUpgraded(ClusterState state, int level) {
-        var old = FeatureLevel.below(state, level);
-        if (!old.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT,
-                    old.stream().map(
-                            node -> new Problem("node " + node, "runs an earlier version; upgrade it first"))
-                            .toList());
-        }
-    }
 }

@@ -8,13 +8,13 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 
-/** Builds a command that changes a node's transient attributes, in a form that all nodes can read. */
+/** Builds a command that changes a node's transient attributes. */
 public final class AttributeChange {
 
     private AttributeChange() {}
 
     /**
-     * While a node of an older version remains, the command carries no incarnation and no delay.
+     * The command is tied to the node's incarnation, if the state knows the node.
      *
      * @param values empty ones are removed
      * @param delay the dampening: how long the values must be stable on all nodes before they take effect
@@ -23,12 +23,9 @@ public final class AttributeChange {
             Duration delay, Instant now) {
         var key = UUID.randomUUID().toString();
         var status = state.nodes().get(node);
-        return status == null || !knowsLives(state)
+        return status == null
                 ? new Command.SetAttributes(key, node, values, now)
                 : new Command.SetAttributes(key, node, status.incarnation(), values, delay, now);
     }
 
-    private static boolean knowsLives(ClusterState state) {
-        return state.nodes().values().stream().allMatch(node -> node.traits().featureLevel() >= 2);
-    }
 }

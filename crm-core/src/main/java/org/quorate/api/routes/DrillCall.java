@@ -84,13 +84,8 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
     }
 
     private static void refuseIfUnready(ClusterSnapshot snapshot) {
-        AccessCalls.requireUpgraded(snapshot.state());
         if (!snapshot.isSettled()) {
             throw refusal("the cluster is busy, or has no quorum; see crm status");
-        }
-        if (!snapshot.state().hasGraces()) {
-            throw refusal("it would end the way back to the earlier release; first: crm cluster "
-                    + "turn-on-graces");
         }
     }
 

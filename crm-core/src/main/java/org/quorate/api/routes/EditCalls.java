@@ -35,8 +35,6 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Outcome;
 import org.quorate.state.SameParameters;
 import org.quorate.state.VersionedConfiguration;
-import org.quorate.state.ownership.FeatureLevel;
-import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.ownership.TermsChanges;
@@ -101,13 +99,10 @@ final class EditCalls {
         }
     }
 
-    /** Turning ACLs on confirms them, except on an upgraded cluster that can still go back. */
+    /** Turning ACLs on confirms them. */
     private Outcome said(Caller caller, VersionedConfiguration cib, Command.EditConfiguration edit)
             throws InterruptedException {
-        var state = control.state();
         if (!Acls.areWanted(cib.current()) && !cib.access().isAclConfirmed()
-                && (state.hasGraces() || Graces.isNew(state))
-                && FeatureLevel.of(state) >= FeatureLevel.ACCESS
                 && ConfigurationEdits.apply(cib.current(),
                         edit.edits()) instanceof EditResult.Edited(var after)
                 && Acls.areWanted(after)) {

@@ -16,11 +16,9 @@ import org.quorate.api.hazards.DrbdGraces;
 import org.quorate.api.hazards.Hazards;
 import org.quorate.api.hazards.LocalHours;
 import org.quorate.api.hazards.PairChecks;
-import org.quorate.api.hazards.ResetTimes;
 import org.quorate.api.hazards.TiedSets;
 import org.quorate.api.hazards.WatchdogGraces;
 import org.quorate.api.hazards.WitnessChecks;
-import org.quorate.api.status.GraceNotes;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.decision.fencing.VirtualWatchdogs;
 import org.quorate.model.Configuration;
@@ -77,7 +75,6 @@ final class EditValidation {
         problems.addAll(added(before, after, UnusableAgents::problems));
         problems.addAll(added(before, after, ControlCharacters::problems));
         problems.addAll(added(before, after, this::sealingProblems));
-        ResetTimes.problem(control.state(), after).ifPresent(problems::add);
         problems.addAll(added(before, after, DrbdGraces::problems));
         var members = control.state().nodes().keySet();
         var warnings = new ArrayList<>(Validation.warnings(after, members));
@@ -91,8 +88,6 @@ final class EditValidation {
         warnings.addAll(added(before, after,
                 configuration -> UnprovenDevices.warnings(control.state(), configuration)));
         problems.addAll(added(before, after, WitnessChecks::problems));
-        warnings.addAll(
-                added(before, after, configuration -> GraceNotes.idle(control.state(), configuration)));
         problems.addAll(added(before, after, RoleChecks::problems));
         problems.addAll(added(before, after, PortOptions::problems));
         unreadable(after).ifPresent(problems::add);

@@ -14,7 +14,6 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.Owners;
 
 /** Has another node's daemon run a command of its shell. */
@@ -49,12 +48,12 @@ record ErrandCall(ClusterControl control) {
             Thread.sleep(AGAIN);
         }
         throw new CallRefusal(Reply.UNAVAILABLE, "node " + node,
-                "its daemon is not reached, or is of an earlier version");
+                "its daemon is not reached");
     }
 
     private boolean mayAnswer(NodeName node) {
         var heard = control.view().heard().heard().get(node);
-        return heard != null && !FeatureLevel.below(control.state(), FeatureLevel.LINKS).contains(node)
+        return heard != null
                 && heard.compareTo(Owners.timings(control.state().configuration()).failureDetection()) <= 0;
     }
 

@@ -17,7 +17,6 @@ import org.quorate.membership.HostPort;
 import org.quorate.model.text.IpAddress;
 import org.quorate.state.Command;
 import org.quorate.state.Voter;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** Adds or removes a link in the log. Each daemon binds its new addresses at its next start. */
 record LinksCall(ClusterControl control, InstantSource clock, CommandSubmitter submitting) {
@@ -105,8 +104,6 @@ record LinksCall(ClusterControl control, InstantSource clock, CommandSubmitter s
 
     /** Until the last restart, only the first link is certain to connect all nodes. */
     private void refuseIfUnready(List<Voter> voters) {
-        var state = control.state();
-        AccessCalls.requireUpgraded(state, FeatureLevel.LINKS);
         if (needsRestart(voters)) {
             throw refusal("the last change is not finished; first: crm cluster restart --all");
         }

@@ -13,7 +13,6 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.model.text.Printable;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** Asks every member for the problems of its machine. */
 final class MachinesCall {
@@ -26,8 +25,7 @@ final class MachinesCall {
     static Reply answer(ClusterControl control) {
         var state = control.state();
         boolean isInTouch = control.inTouch().mayAskOthers();
-        boolean canAskOthers = isInTouch && control.view().quorum().isQuorate() && !control.isRestricted()
-                && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES;
+        boolean canAskOthers = isInTouch && control.view().quorum().isQuorate() && !control.isRestricted();
         var asked = new TreeMap<NodeName, CompletionStage<Optional<List<Objection>>>>();
         state.nodes().forEach((name, status) -> {
             if (status.isMember() && (canAskOthers || name.equals(control.view().node()))) {

@@ -18,7 +18,6 @@ import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Activity;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** Validates a configuration with the agents of every node that could run each resource. */
 final class NodeAgentValidation {
@@ -66,10 +65,6 @@ final class NodeAgentValidation {
         boolean isOther = !node.equals(control.view().node());
         if (status == null || !status.isMember() || (isOther && !control.view().quorum().isQuorate())) {
             unasked(node, "it cannot be reached");
-            return List.of();
-        }
-        if (isOther && FeatureLevel.of(control.state()) < FeatureLevel.LOCKS_AND_INQUIRIES) {
-            unasked(node, "not all nodes are upgraded");
             return List.of();
         }
         return calls.stream().gather(Gatherers.windowFixed(CALLS_AT_ONCE))

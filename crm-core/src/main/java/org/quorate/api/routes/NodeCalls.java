@@ -18,10 +18,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.codec.Json;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.Limits;
-import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** The calls about nodes. */
 final class NodeCalls {
@@ -60,18 +58,6 @@ final class NodeCalls {
         var origin = call.origin(control.view().node(), body);
         return submitting.committed(call.caller(),
                 new Command.ConfirmDead(Call.key(body), node, life, origin, clock.instant()));
-    }
-
-    /** The log would refuse it too, but an older daemon cannot even read the entry. */
-    Reply graces(Call call) throws InterruptedException {
-        call.body("v", "key", "client");
-        var old = FeatureLevel.below(control.state(), FeatureLevel.GRACES);
-        if (!old.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT, old.stream().map(node -> new Problem("node " + node,
-                    "runs a version without graces; upgrade and start it, or remove it, and try again"))
-                    .toList());
-        }
-        return submitting.committed(call.caller(), new Command.TurnOnGraces(clock.instant()));
     }
 
     Reply stop(Call call) throws InterruptedException {

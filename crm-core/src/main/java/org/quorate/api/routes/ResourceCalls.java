@@ -22,7 +22,6 @@ import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
 import org.quorate.state.Request;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** One-time requests on a resource, such as a move. A caller can wait for their end. */
 final class ResourceCalls {
@@ -187,11 +186,6 @@ final class ResourceCalls {
     Reply failcount(Call call) throws InterruptedException {
         var body = call.body("v", "key", "resource", "node", "operation", "count", "client");
         var snapshot = ClusterSnapshot.of(control);
-        var old = FeatureLevel.below(snapshot.state(), FeatureLevel.LAYOUTS);
-        if (!old.isEmpty()) {
-            throw new CallRefusal(Reply.CONFLICT, "",
-                    "upgrade " + old + " first: that version cannot set fail counts");
-        }
         long count = body.whole("count");
         if (count < 0 || count > Failures.INFINITY) {
             throw new CallRefusal(Reply.MALFORMED, "count", "must be from 0 to " + Failures.INFINITY);

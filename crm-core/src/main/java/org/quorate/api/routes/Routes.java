@@ -119,7 +119,6 @@ public final class Routes {
         get("/v1/cluster/witness", _ -> witness.show());
         post("/v1/cluster/witness/add", Right.ADMIN, witness::add);
         post("/v1/cluster/witness/remove", Right.ADMIN, witness::remove);
-        post("/v1/cluster/graces", Right.ADMIN, nodes::graces);
         post("/v1/cluster/voters", Right.ADMIN, voters::change);
         post("/v1/cluster/token", Right.ADMIN, voters::token);
         post("/v1/cluster/keys", Right.ADMIN, call -> KeysCall.answer(control, call));

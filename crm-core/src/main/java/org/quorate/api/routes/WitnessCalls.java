@@ -32,7 +32,6 @@ import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Witnesses;
 
@@ -103,9 +102,9 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
         return show();
     }
 
-    /** Whether a new cluster is about to turn on graces or the rules of a pair, which it does unasked. */
+    /** Whether a new cluster is about to turn on the rules of a pair, which it does unasked. */
     private boolean isForming(ClusterState state) {
-        return Graces.areDue(state) || Pairs.areDue(state, control.votersAtSetUp());
+        return Pairs.areDue(state, control.votersAtSetUp());
     }
 
     Reply remove(Call call) throws InterruptedException {

@@ -5,9 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.membership.NodeName;
-import org.quorate.model.Configuration;
-import org.quorate.model.MetaAttributes;
-import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
 import org.quorate.rules.KillableAgents;
@@ -17,8 +14,8 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.ownership.Graces;
 
-/** What status and commit say of graces, and of resources that have escaped their guardian. */
-public final class GraceNotes {
+/** What status says of graces, and of resources that have escaped their guardian. */
+final class GraceNotes {
 
     private GraceNotes() {}
 
@@ -31,7 +28,7 @@ public final class GraceNotes {
                     .filter(owner -> owner.node().equals(node)).forEach(owner -> {
                         if (Graces.protects(state, owner)) {
                             graced.add(id);
-                        } else if (state.hasGraces() && !owner.isLost() && needsFencing(owner)
+                        } else if (!owner.isLost() && needsFencing(owner)
                                 && status.traits().isolation() != Isolation.NONE) {
                             escaped.add(id);
                         }
@@ -50,27 +47,13 @@ public final class GraceNotes {
                 || (owner.isolation() == Isolation.RESET && owner.requiresFencing());
     }
 
-    /** The node tells the reason a moment after the fact, and one of an earlier release tells none. */
+    /** The node tells the reason a moment after the fact. */
     private static String ofEscaped(ResourceId id, NodeName node, NodeStatus status) {
         var why = status.attributes().get(KillableAgents.doubtAttribute(id.value()));
         return "a takeover of " + id + " needs fencing, because killing would not end it on " + node
                 + (why == null
                         ? "; let the cluster start it: crm resource restart " + id.resource()
                         : ": " + why);
-    }
-
-    /**
-     * The graces of a configuration that have no effect, because the cluster was upgraded and has none yet.
-     */
-    public static List<Problem> idle(ClusterState state, Configuration configuration) {
-        if (state.hasGraces() || Graces.areDue(state)) {
-            return List.of();
-        }
-        return configuration.primitives().stream()
-                .filter(one -> MetaAttributes.unconditional(configuration, one.id(), "grace").isPresent())
-                .map(one -> new Problem("primitive " + one.id(),
-                        "its grace has no effect until you run: crm cluster turn-on-graces"))
-                .toList();
     }
 
     private static String names(Set<ResourceId> ids) {

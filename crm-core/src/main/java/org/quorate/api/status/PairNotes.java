@@ -13,12 +13,14 @@ import org.quorate.model.options.UnfencedPair;
 import org.quorate.rules.Observers;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
 
 /** What status says of a node without a majority, and of two machines. */
 public final class PairNotes {
+
+    public static final String TO_CONFIRM_UNFENCED = "to take over without proof, as Pacemaker does: "
+            + "crm configure property " + UnfencedPair.OPTION + "=true";
 
     /** After this long without a majority, status names the way out. */
     private static final Duration LASTING = Duration.ofSeconds(5);
@@ -44,14 +46,11 @@ public final class PairNotes {
         if (snapshot.alone().isEmpty()) {
             notes.addAll(silentObservers(state));
             if (UnfencedPair.isUndecided(state.configuration()) && areTwo(snapshot)) {
-                notes.add("neither node takes over from a silent one; " + toConfirmUnfenced(state));
+                notes.add("neither node takes over from a silent one; " + TO_CONFIRM_UNFENCED);
             } else if (isUnpaired(snapshot)) {
                 notes.add(
                         "with two voters, neither goes on without the other; to let one fence the other and "
-                                + "go on alone: " + (state.hasGraces()
-                                        ? ""
-                                        : "crm cluster turn-on-graces, and ")
-                                + "crm configure property " + Pairs.OPTION + "=true");
+                                + "go on alone: crm configure property " + Pairs.OPTION + "=true");
             }
         }
         return notes;
@@ -61,12 +60,6 @@ public final class PairNotes {
         return node
                 + " must not start with its old state; before its daemon starts, type there: quorated rejoin "
                 + "--number " + number;
-    }
-
-    public static String toConfirmUnfenced(ClusterState state) {
-        return "to take over without proof, as Pacemaker does: "
-                + (state.hasGraces() ? "" : "crm cluster turn-on-graces, and ") + "crm configure property "
-                + UnfencedPair.OPTION + "=true";
     }
 
     private static boolean areTwo(ClusterSnapshot snapshot) {
@@ -80,7 +73,7 @@ public final class PairNotes {
         return areTwo(snapshot) && !Stopgaps.isUnfenced(state)
                 && !state.voters().hasPairRules()
                 && OptionCatalog.property(state.configuration(), Pairs.OPTION).isEmpty()
-                && !Graces.isNew(state);
+                && !Pairs.beginUnasked(state);
     }
 
     private static List<String> silentObservers(ClusterState state) {

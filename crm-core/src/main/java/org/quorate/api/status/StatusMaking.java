@@ -64,7 +64,6 @@ public final class StatusMaking {
                 state.cib().version());
         var dangers = dangers();
         var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
-                state.hasGraces(),
                 Stream.concat(unsafe().stream(), dangers.stream().map(Danger::text)).toList(), notes(),
                 DeviceTrust.refutations(state, snapshot.at()),
                 dangers.stream().map(danger -> danger.resource().value()).distinct().toList());

@@ -114,7 +114,12 @@ public final class Pairs {
     public static boolean areDue(ClusterState state, List<Voter> atSetUp) {
         var voters = state.voters().or(atSetUp, Instant.EPOCH);
         return mayBegin(state, voters) && state.nodes().keySet().containsAll(voters.names())
-                && (Graces.isNew(state) || OptionCatalog.isOn(state.configuration(), OPTION));
+                && (beginUnasked(state) || OptionCatalog.isOn(state.configuration(), OPTION));
+    }
+
+    /** Whether two data nodes get the rules of a pair without {@link #OPTION}. */
+    public static boolean beginUnasked(ClusterState state) {
+        return Graces.isNew(state);
     }
 
     private static boolean mayBegin(ClusterState state, Voters voters) {

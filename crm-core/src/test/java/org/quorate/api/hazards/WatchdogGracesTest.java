@@ -29,7 +29,7 @@ class WatchdogGracesTest {
     private static final long ONE_SECOND_WATCHDOG = 2500;
 
     private static List<Problem> problems(long resetTakesMillis, String agent, String grace) {
-        var traits = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.GRACES, Boot.UNKNOWN,
+        var traits = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST, Boot.UNKNOWN,
                 Duration.ofMillis(resetTakesMillis));
         var joined = Apply.apply(ClusterState.EMPTY, 1,
                 new Command.NodeJoined(new NodeName("n1"), new Incarnation(1), "a life", traits,

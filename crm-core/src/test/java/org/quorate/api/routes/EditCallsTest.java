@@ -18,6 +18,7 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Tests the calls that change or validate the configuration. */
 class EditCallsTest extends RoutesFixture {
@@ -167,10 +168,11 @@ class EditCallsTest extends RoutesFixture {
     @Test
     void aNewFeatureIsRefusedUntilAllNodesAreUpgraded() {
         control.submit(new Command.NodeJoined(new NodeName("n3"), new Incarnation(1), "life of n3",
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, 1),
+                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
+                        FeatureLevel.ZONES),
                 Instant.EPOCH), Duration.ofSeconds(1));
 
-        var reply = post("/v1/edit", MAKE_DISK.replace("fence", "kill") + "}");
+        var reply = post("/v1/edit", MAKE_DISK.replace("fence", "watchdog") + ", \"force\": true}");
 
         assertThat(problems(reply)).singleElement().asString().contains("n3", "upgrade");
     }

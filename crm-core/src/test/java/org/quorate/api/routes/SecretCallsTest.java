@@ -3,8 +3,6 @@ package org.quorate.api.routes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,13 +18,9 @@ import org.quorate.api.http.HttpRequest;
 import org.quorate.api.http.Reply;
 import org.quorate.codec.JsonAt;
 import org.quorate.executor.PlainVault;
-import org.quorate.membership.Incarnation;
-import org.quorate.membership.NodeName;
 import org.quorate.model.NvSet;
 import org.quorate.model.ResourceId;
 import org.quorate.state.Access;
-import org.quorate.state.Command;
-import org.quorate.state.NodeStatus;
 
 /** Resource secrets are sealed in the configuration and shown only on request. */
 class SecretCallsTest {
@@ -158,16 +152,4 @@ class SecretCallsTest {
         assertThat(reply.body().toString()).contains("primitive db2 params password", "crm resource secret");
     }
 
-    @Test
-    void sealingRequiresUpgradedNodes() {
-        control.submit(new Command.NodeJoined(new NodeName("n3"), new Incarnation(1), "life of n3",
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, 2), Instant.EPOCH),
-                Duration.ofSeconds(1));
-
-        var reply = secret("stash", "");
-
-        assertThat(reply.status()).isEqualTo(422);
-        assertThat(reply.body().toString()).contains("n3", "upgrade");
-        assertThat(stored()).isEqualTo("geheim");
-    }
 }

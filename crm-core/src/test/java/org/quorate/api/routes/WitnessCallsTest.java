@@ -37,7 +37,6 @@ class WitnessCallsTest extends RoutesFixture {
 
     @Test
     void theNodesAreAskedToTryItOnceANewPairHasMadeItsOwnCommits() {
-        control.commitElsewhere(new Command.TurnOnGraces(Instant.EPOCH));
         control.commitElsewhere(new Command.FormPair(control.atSetUp, Instant.EPOCH));
         control.objections = Optional.empty();
 

@@ -105,10 +105,8 @@ final class PeerRoutes {
         var known = links.get();
         boolean isHeard = known.stream().anyMatch(Link::isHeard);
         var _ = choose(known);
-        var onFirst = connections.getFirst();
         for (var connection : connections) {
-            // An earlier release listens on the first link only.
-            if (isHeard && (connection.equals(onFirst) || !onFirst.isToEarlierRelease())) {
+            if (isHeard) {
                 connection.tick();
             } else {
                 connection.forget();

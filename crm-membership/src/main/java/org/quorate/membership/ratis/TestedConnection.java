@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.quorate.membership.Link;
-import org.quorate.membership.grpc.CallRefused;
 import org.quorate.membership.grpc.GrpcClient;
 import org.quorate.membership.grpc.GrpcMethod;
 
@@ -34,7 +33,7 @@ final class TestedConnection {
 
     private final GrpcClient.Route route;
     private final GrpcClient client;
-    private volatile Answer answer = Answer.NONE;
+    private volatile boolean hasAnswered;
     private final AtomicInteger silentTicks = new AtomicInteger();
     private volatile boolean isAwaited;
     private volatile CompletableFuture<byte[]> bulky = CompletableFuture.completedFuture(new byte[0]);
@@ -43,13 +42,6 @@ final class TestedConnection {
     private CompletableFuture<byte[]> test = bulky;
     private int ticksSinceTest = TEST_EVERY_TICKS;
     private byte[] padding = {};
-
-    /** What the last test that was answered has shown. */
-    private enum Answer {
-        NONE, REPLY,
-        /** An earlier release does not know the method. */
-        REFUSAL
-    }
 
     TestedConnection(GrpcClient.Route route, Optional<SSLContext> tls) {
         this.route = route;
@@ -80,7 +72,7 @@ final class TestedConnection {
         if (!test.isDone() && ticksSinceTest >= FAILED_TICKS && client.isConnected()) {
             disconnectUnlessBusy();
         }
-        if (test.isDone() && (isAwaited || answer == Answer.NONE || ticksSinceTest >= TEST_EVERY_TICKS)) {
+        if (test.isDone() && (isAwaited || !hasAnswered || ticksSinceTest >= TEST_EVERY_TICKS)) {
             sendTest();
         }
     }
@@ -92,8 +84,8 @@ final class TestedConnection {
         ticksSinceTest = 0;
         isAwaited = true;
         test = client.call(TEST, padding).whenComplete((_, failure) -> {
-            if (failure == null || failure instanceof CallRefused) {
-                answer = failure == null ? Answer.REPLY : Answer.REFUSAL;
+            if (failure == null) {
+                hasAnswered = true;
                 isAwaited = false;
                 silentTicks.set(0);
             }
@@ -112,24 +104,20 @@ final class TestedConnection {
 
     /** What a peer did before its absence says nothing of the daemon that returns. */
     void forget() {
-        answer = Answer.NONE;
+        hasAnswered = false;
         isAwaited = !test.isDone();
         silentTicks.set(0);
     }
 
     boolean isPrompt() {
-        return answer != Answer.NONE && silentTicks.get() < LATE_TICKS;
-    }
-
-    boolean isToEarlierRelease() {
-        return answer == Answer.REFUSAL;
+        return hasAnswered && silentTicks.get() < LATE_TICKS;
     }
 
     Link.Passage passage() {
         if (silentTicks.get() >= FAILED_TICKS) {
             return Link.Passage.FAILS;
         }
-        return answer == Answer.NONE ? Link.Passage.UNKNOWN : Link.Passage.PASSES;
+        return hasAnswered ? Link.Passage.PASSES : Link.Passage.UNKNOWN;
     }
 
     /** A bulky request keeps the time that its caller has given it. */

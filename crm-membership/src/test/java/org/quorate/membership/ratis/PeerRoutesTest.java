@@ -35,7 +35,6 @@ class PeerRoutesTest {
     private final List<GrpcServer> servers = new ArrayList<>();
     private final Set<Integer> unheard = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> longestAnswered = new ConcurrentHashMap<>();
-    private volatile boolean knowsTests = true;
     private final PeerRoutes routes = new PeerRoutes(first,
             new PeerTransport.Endpoint(first, KnownLinks.NONE, ErrandTaker.NOBODY,
                     Optional.empty(), _ -> _ -> Optional.empty()),
@@ -50,9 +49,6 @@ class PeerRoutesTest {
     private void listen(int... links) throws IOException {
         for (int number : links) {
             servers.add(GrpcServer.listen(link(number).to(), Optional.empty(), _ -> (path, request) -> {
-                if (!knowsTests && path.equals(TestedConnection.TEST.path())) {
-                    throw new IOException("a voter does not offer " + path);
-                }
                 return request.length > longestAnswered.getOrDefault(number, Integer.MAX_VALUE)
                         ? new CompletableFuture<>()
                         : CompletableFuture.completedFuture(new byte[]{(byte) number});
@@ -124,17 +120,6 @@ class PeerRoutesTest {
         tick(1);
 
         assertThat(waiting.isDone()).isEqualTo(isEnded);
-    }
-
-    @Test
-    void theOtherLinksOfAnEarlierReleaseAreUnknown() throws IOException {
-        knowsTests = false;
-        listen(0);
-        tickUntil(Passage.PASSES, Passage.UNKNOWN);
-
-        tick(2 * TestedConnection.FAILED_TICKS);
-
-        assertThat(routes.passage(1)).isEqualTo(Passage.UNKNOWN);
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.quorate.crmsh.commands.session.ShellCommand;
 final class LocalCommands {
 
     private static final Set<String> OF_CLUSTER = Set.of("status", "health", "wait", "wait_for_startup",
-            "turn-on-graces", "token", "rotate-keys",
+            "token", "rotate-keys",
             "restrict-arbiter", "force-quorum", "remove");
     private static final Set<String> OTHERS = Set.of(" report", "maintenance action", "history log",
             "node server", "configure rsctest", "sbd status");

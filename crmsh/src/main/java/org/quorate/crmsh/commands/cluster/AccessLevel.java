@@ -98,7 +98,7 @@ public record AccessLevel(Session session) implements Level {
 
     private void enforce() {
         if (!session.confirms("With enable-acl=true, users other than root get only what their roles allow. "
-                + "Earlier releases can no longer join. Go on?")) {
+                + "Go on?")) {
             throw Refusal.because("nothing was changed");
         }
         session.committed(session.api().post("/v1/access/enforce", Json.object()));

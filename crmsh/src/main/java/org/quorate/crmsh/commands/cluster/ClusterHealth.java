@@ -63,7 +63,6 @@ final class ClusterHealth {
         }
         problems.addAll(Assessment.faults(status, outlook));
         warnings.addAll(risks(status));
-        // An older daemon lacks this call.
         take("machines", session.api().tryGet("/v1/cluster/machines", timeLeft()));
         var verified = session.api().tryAsk("/v1/verify",
                 Json.object().put("everywhere", status.quorum().isQuorate() && status.touch().mayAskOthers()),
@@ -161,11 +160,6 @@ final class ClusterHealth {
             found.add("the nodes run different versions: " + status.versions().entrySet().stream()
                     .map(node -> node.getKey() + " " + node.getValue()).collect(Collectors.joining(", "))
                     + "; finish the upgrade (docs/operate/upgrade.md)");
-        }
-        if (!status.remarks().hasGraces()) {
-            found.add(
-                    "graces are off, so a short silence stops services; once every node is upgraded and you "
-                            + "will not go back: crm cluster turn-on-graces");
         }
         if (status.remarks().isInMaintenance()) {
             found.add("the cluster is in maintenance and recovers nothing; end it: crm maintenance off");

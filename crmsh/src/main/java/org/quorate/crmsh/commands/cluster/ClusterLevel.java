@@ -61,7 +61,6 @@ public final class ClusterLevel implements Level {
                         .alias("wait_for_startup"),
                 ShellCommand.of("force-quorum", "[<cluster name>]", Arity.of(0, 1),
                         new ForceQuorumCommand(session)::run),
-                ShellCommand.of("turn-on-graces", "", Arity.NONE, _ -> turnOnGraces()),
                 ShellCommand.of("init", "[<option> ...]", Arity.ANY,
                         words -> new ClusterBootstrap(session).init(words)),
                 ShellCommand.of("join", "<host> --token <token>|-c <host> [<option> ...]", Arity.ANY,
@@ -161,15 +160,6 @@ public final class ClusterLevel implements Level {
                 starter.awaitQuorum();
             }
         });
-    }
-
-    private void turnOnGraces() {
-        if (session.isAtPrompt() && !session.clusterStatus().remarks().hasGraces()
-                && !session.confirms("Earlier releases cannot run this cluster afterwards. Go on?")) {
-            throw Refusal.because("nothing was done");
-        }
-        boolean wereOn = session.api().post("/v1/cluster/graces", Json.object()).flag("duplicate", false);
-        session.say(wereOn ? "graces were on already" : "graces are on");
     }
 
     private static Optional<Path> settings(CommandOptions options) {

@@ -32,8 +32,7 @@ final class KeyCommands {
 
     private void rotate(Arguments arguments, Json.Fields request) {
         if (session.isAtPrompt() && !session.confirms("Unused join tokens and the keys in the cluster's "
-                + "setup folder stop working, and "
-                + "earlier releases cannot run this cluster afterwards. Go on?")) {
+                + "setup folder stop working. Go on?")) {
             throw Refusal.because("nothing was done");
         }
         var said = session.api().accept(session.api().tryPost("/v1/cluster/keys", request, LIMIT));

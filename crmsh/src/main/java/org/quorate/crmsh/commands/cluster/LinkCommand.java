@@ -24,8 +24,8 @@ record LinkCommand(Session session) {
 
     private void run(Arguments arguments) {
         var request = request(arguments);
-        if (session.isAtPrompt() && !session.confirms("Each daemon restarts while its resources run on, and "
-                + "earlier releases cannot run this cluster afterwards. Go on?")) {
+        if (session.isAtPrompt()
+                && !session.confirms("Each daemon restarts while its resources run on. Go on?")) {
             throw Refusal.because("nothing was done");
         }
         var said = session.api().post("/v1/cluster/links", request);

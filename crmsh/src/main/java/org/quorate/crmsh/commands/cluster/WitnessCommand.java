@@ -63,7 +63,7 @@ record WitnessCommand(Session session) {
                         PARAMETERS.keySet().stream().sorted().map(name -> name + "="))
                         .toArray(String[]::new));
         var parameters = parameters(options);
-        confirm("Each node arms its watchdog, and earlier releases " + "cannot run this cluster afterwards.");
+        confirm("Each node arms its watchdog.");
         // crm --force only answers questions. Destroying data takes the command's own option.
         return session.api()
                 .accept(session.api().tryPost(PATH + "/add", Json.object()

@@ -22,6 +22,7 @@ final class CommitCommands {
 
     /** The maximum number of times a question is asked if the answers are not understood. */
     private static final int QUESTIONS = 3;
+    private static final int FORBIDDEN = 403;
 
     private final Session session;
     private final Staging staging;
@@ -39,8 +40,8 @@ final class CommitCommands {
 
     void verify() {
         var asked = session.api().tryAsk("/v1/verify", changes().put("everywhere", true));
-        // A first-release daemon rejects the field "everywhere", so retry without it.
-        var reply = asked instanceof CallResult.Refused
+        // Only an administrator may have the agents of the nodes run with changed parameters.
+        var reply = asked instanceof CallResult.Refused(var status, _) && status == FORBIDDEN
                 ? session.api().ask("/v1/verify", changes())
                 : session.api().accept(asked);
         session.warn(problems(reply, "warnings"));

@@ -18,8 +18,8 @@ final class CommitPlan {
     private CommitPlan() {}
 
     /**
-     * Prints the plan, and returns whether clients of a service would notice the change. CIB files and
-     * first-release daemons provide no plan.
+     * Prints the plan, and returns whether clients of a service would notice the change. A CIB file
+     * provides no plan.
      */
     static boolean tell(Session session, Workspace workspace) {
         tellDeleted(session, workspace);

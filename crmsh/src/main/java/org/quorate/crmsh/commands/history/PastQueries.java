@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.StatusJson;
-import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.history.TimeWords;
@@ -34,13 +33,7 @@ final class PastQueries {
         if (session.isOnFile()) {
             throw Refusal.because("a CIB file or shadow CIB has no history; ask the live cluster");
         }
-        var reply = session.api().tryGet("/v1/history/" + call, LIMIT);
-        if (reply instanceof CallResult.Refused(_, var problems)
-                && problems.stream().anyMatch(problem -> problem.path().startsWith("/v1/history/"))) {
-            throw Refusal.because("the running daemon is from a release without history; after an upgrade, "
-                    + "type: crm cluster restart");
-        }
-        return session.api().accept(reply);
+        return session.api().accept(session.api().tryGet("/v1/history/" + call, LIMIT));
     }
 
     static Configuration configuration(JsonAt reply) {

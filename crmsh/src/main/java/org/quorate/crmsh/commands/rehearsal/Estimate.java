@@ -10,7 +10,7 @@ record Estimate(Duration least, Duration usual, Duration most) {
 
     static final Estimate NONE = new Estimate(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-    /** That field of a service's fate. A daemon of an earlier release gives no range. */
+    /** That field of a service's fate.  */
     static Estimate of(JsonAt fate, String field) {
         var usual = fate.field(field).duration();
         var sooner = fate.maybe("sooner").map(JsonAt::duration).orElse(Duration.ZERO);
