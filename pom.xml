@@ -37,7 +37,6 @@
     <woodstox.version>7.4.0</woodstox.version>
     <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
-    <module.unshipped>true</module.unshipped>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dquorate.several-nodes=true</test.jvm.flags>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <test.jvm.brief>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.brief>
@@ -152,6 +151,8 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <!-- zlib pins arrays to inflate a class, and a thread that needs a collection spins meanwhile. -->
+          <configuration><archive><compress>false</compress></archive></configuration>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -314,35 +315,6 @@
                   <includeScope>runtime</includeScope>
                   <excludeArtifactIds>resource-agents</excludeArtifactIds>
                   <outputFile>${project.basedir}/target/class-path/runtime</outputFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Rewrites the product's classes as the assembly does, so that the tests run on what users get. -->
-      <id>shipped-bytecode</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>plain-bytecode</id>
-                <phase>process-test-classes</phase>
-                <goals><goal>exec</goal></goals>
-                <configuration>
-                  <skip>${module.unshipped}</skip>
-                  <executable>${java.home}/bin/java</executable>
-                  <arguments>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>${project.basedir}/../build-tools/src/main/java/quorate/build/PlainBytecode.java</argument>
-                    <classpath/>
-                    <argument>${project.build.outputDirectory}</argument>
-                  </arguments>
                 </configuration>
               </execution>
             </executions>

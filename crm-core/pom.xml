@@ -8,7 +8,6 @@
   </parent>
   <artifactId>crm-core</artifactId>
   <packaging>jar</packaging>
-  <properties><module.unshipped>false</module.unshipped></properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-membership</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -9,7 +9,7 @@
   <artifactId>crm-membership</artifactId>
   <packaging>jar</packaging>
   <!-- Its tests mainly wait for elections. -->
-  <properties><module.unshipped>false</module.unshipped><test.forks>4</test.forks></properties>
+  <properties><test.forks>4</test.forks></properties>
   <dependencies>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><scope>test</scope></dependency>

@@ -8,7 +8,6 @@
   </parent>
   <artifactId>crmsh</artifactId>
   <packaging>jar</packaging>
-  <properties><module.unshipped>false</module.unshipped></properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>

@@ -58,8 +58,6 @@ tr ':' '\n' <"$class_path_file" | while IFS= read -r jar; do
         echo "$build/$name" >>"$new/lib/$program.jars"
     done
 done
-"$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$root/build-tools/src/main/java/quorate/build/PlainBytecode.java" \
-    "$(cat "$class_path_file")" "$new/lib/$build"
 
 copy_tree "$root/resource-agents/ocf/quorate" "$new/lib/ocf/resource.d/quorate"
 copy_tree "$root/resource-agents/helpers" "$new/lib/helpers"
@@ -67,17 +65,6 @@ copy_tree "$root/resource-agents/alerts" "$new/lib/alerts"
 copy_tree "$root/crm-core/src/main/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
 copy_tree "$root/docs" "$new/docs"
-# Version 0.2.0 had these pages directly in docs, and its messages and examples name them there.
-for page in access agents api architecture backup checks choosing coming-from contributing differences failures \
-    faults fencing glossary install limits monitoring moving rehearsing replication security simulation timing \
-    trouble upgrade; do
-    for folder in start operate reference; do
-        [ ! -e "$new/docs/$folder/$page.md" ] || ln -s "$folder/$page.md" "$new/docs"
-    done
-    [ -e "$new/docs/$page.md" ] || ln -s "design/$page.md" "$new/docs"
-done
-ln -s reference/evidence.md "$new/docs/comparison.md"
-ln -s reference/evidence.md "$new/docs/measurements.md"
 cp -p "$root/README.md" "$new"
 for page in "$root"/docs/man/*.md "$root"/docs/man/agents/*.md; do
     name=$(sed -n '1s/^# \([^(]*\)(\([0-9]\)).*/\1.\2/p' "$page")
