@@ -37,6 +37,10 @@
     <woodstox.version>7.4.0</woodstox.version>
     <pcollections.version>5.0.0</pcollections.version>
     <test.forks>2</test.forks>
+    <!-- The tests of the first layer; the profiles clusters and release select the others. Without a tag a
+         *Test is in the first layer and an *IT in the second. Of two tags the earlier layer's counts. -->
+    <tags.unit>first | !(clusters | release)</tags.unit>
+    <tags.it>first</tags.it>
     <test.jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dquorate.several-nodes=true</test.jvm.flags>
     <!-- Most tests end before the optimizing compiler has paid for itself. -->
     <test.jvm.brief>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m</test.jvm.brief>
@@ -89,16 +93,10 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
-            <fork>true</fork>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <!-- Inline string concatenation, because building its call sites slows start-up. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
-            <!-- The compiler ends before optimizing it has paid off. -->
-            <compilerArgs>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseParallelGC</arg>
-            </compilerArgs>
           </configuration>
         </plugin>
         <plugin>
@@ -107,6 +105,7 @@
           <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.flags} ${test.jvm.unit}</argLine>
+            <groups>${tags.unit}</groups>
             <forkCount>${test.forks}</forkCount>
             <systemPropertyVariables><test.fork>0${surefire.forkNumber}</test.fork></systemPropertyVariables>
             <properties><configurationParameters>${test.parameters}</configurationParameters></properties>
@@ -118,6 +117,7 @@
           <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm.flags} ${test.jvm.brief}</argLine>
+            <groups>${tags.it}</groups>
             <forkCount>1</forkCount>
             <reuseForks>true</reuseForks>
             <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
@@ -171,20 +171,11 @@
                   <version>3.10</version>
                   <message>Quorate needs Maven 3.10 or later, but this is ${maven.version} in ${maven.home}.</message>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Quorate needs JDK 25, but Maven runs on ${java.version}. Set JAVA_HOME, or use ./verify, which finds it.</message>
+                </requireJavaVersion>
               </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
-        <executions>
-          <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration>
-              <version>[25,26)</version>
             </configuration>
           </execution>
         </executions>
@@ -206,6 +197,22 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- The second layer of tests (docs/design/testing.md). -->
+      <id>clusters</id>
+      <properties>
+        <tags.unit>!first &amp; clusters</tags.unit>
+        <tags.it>!first &amp; (clusters | !release)</tags.it>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The *Test and *IT classes of the third layer. -->
+      <id>release</id>
+      <properties>
+        <tags.unit>!first &amp; !clusters &amp; release</tags.unit>
+        <tags.it>!first &amp; !clusters &amp; release</tags.it>
+      </properties>
+    </profile>
     <profile>
       <!-- Measures branch coverage for ./verify. All modules write to one file, from which jacoco:report
            builds each module's target/site/jacoco. -->
@@ -257,18 +264,6 @@
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:RemoveUnusedImports:ERROR -Xep:WildcardImport:ERROR -Xep:UnusedVariable:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
-                  <arg>-J-XX:TieredStopAtLevel=1</arg>
-                  <arg>-J-XX:+UseParallelGC</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                  <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                  <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${error-prone.version}</version></path>

@@ -8,12 +8,9 @@
   </parent>
   <artifactId>integration-tests</artifactId>
   <packaging>jar</packaging>
-  <!-- The simulator uses every core by itself, and runs long enough for the optimizing compiler. -->
   <properties>
-    <test.forks>1</test.forks>
     <!-- With its usual inlining, the optimizing compiler takes a third of the simulator's first minutes. -->
     <test.jvm.unit>-XX:+UseParallelGC -XX:+UseTransparentHugePages -XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</test.jvm.unit>
-    <clusters.at.once>2</clusters.at.once>
   </properties>
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-core</artifactId></dependency>
@@ -28,14 +25,17 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <includes><include>**/*IT.java</include><include>**/UpgradeTrial.java</include></includes>
+        </configuration>
         <executions>
           <!-- Two clusters run at once, each in its own namespaces. A third finds no free processor on two cores. -->
           <execution>
             <id>together</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
             <configuration>
-              <forkCount>${clusters.at.once}</forkCount>
-              <excludedGroups>alone</excludedGroups>
+              <forkCount>2</forkCount>
+              <groups>(${tags.it}) &amp; !alone</groups>
               <summaryFile>${project.build.directory}/failsafe-reports/summary-together.xml</summaryFile>
             </configuration>
           </execution>
@@ -43,7 +43,7 @@
           <execution>
             <id>alone</id>
             <goals><goal>integration-test</goal><goal>verify</goal></goals>
-            <configuration><groups>alone</groups></configuration>
+            <configuration><groups>(${tags.it}) &amp; alone</groups></configuration>
           </execution>
         </executions>
       </plugin>

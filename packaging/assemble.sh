@@ -7,7 +7,7 @@
 # The new tree is built beside the old one and swapped in, so that a running daemon keeps its files.
 set -eu
 root=$(cd "$1" && pwd -P)
-class_path_file=$2
+class_path_file=$(realpath -- "$2")
 dist=${3:-$root/target/quorate}
 new=$dist.new
 
@@ -35,6 +35,19 @@ copy_tree() { # FROM TO
     mkdir -p "$2"
     cp -Rp "$1/." "$2"
 }
+
+# Training takes half a minute, so target/quorate stays if it is of the same JDK, jars and files.
+made_from=$(
+    echo "$jdk"
+    cd "$root"
+    tr ':' '\n' <"$class_path_file" | xargs -d '\n' cksum "$jdk/release"
+    find README.md docs config-examples packaging/assemble.sh packaging/man.awk packaging/src resource-agents/ocf \
+        resource-agents/helpers resource-agents/alerts crm-core/src/main/guardian ! -type d -printf '%p %m %s %T@\n' | sort
+)
+if [ $# -eq 2 ] && [ -e "$dist/.built" ] && [ "$(cat "$dist/.built")" = "$made_from" ]; then
+    touch "$dist/.built"
+    exit 0
+fi
 
 rm -rf "$new" "$dist.old"
 build=$(date -u +%Y%m%d-%H%M%S)-$$
@@ -158,4 +171,4 @@ has_class() { # JAR-PREFIX CLASS-FILE
 if has_class crm-core- org/quorate/daemon/Quorated.class; then train quorated --train "$root/target/training" </dev/null; fi
 if has_class crmsh- org/quorate/crmsh/terminal/Crm.class; then train_shell; fi
 give_second_names "$dist"
-touch "$dist/.built"
+printf '%s\n' "$made_from" >"$dist/.built"

@@ -1,5 +1,5 @@
 # Finds a JDK 25 without starting one: every JDK states its version in its file `release`.
-# Sourced by the launchers, by ./crm, by ./verify and by the Maven wrapper. Sets `jdk`.
+# Sourced by the launchers, and by the scripts that build and test. Sets `jdk`.
 # shellcheck shell=sh
 
 quorate_jdk_version=25

@@ -51,7 +51,7 @@ final class Settings {
     static List<String> checks(Path root) throws IOException {
         var arguments = read(root.resolve("pom.xml")).getElementsByTagName("arg");
         return IntStream.range(0, arguments.getLength()).mapToObj(i -> arguments.item(i).getTextContent())
-                .filter(argument -> !argument.startsWith("-J") && !argument.equals("-Werror")).toList();
+                .filter(argument -> !argument.equals("-Werror")).toList();
     }
 
     private static String text(Element in, String name) {

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.callers.Callers;
@@ -76,6 +77,7 @@ class ApiServerTest {
 
     /** The socket's permissions admit another user's process. Only root can start such a process. */
     @Test
+    @Tag("clusters")
     void refusesAnUnauthorizedUserWhoCanOpenTheSocket() throws Exception {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"),
                 "only root can be another user");

@@ -13,11 +13,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.state.NodeStatus;
 
 /** Runs the fence-peer handler of Debian's drbd-utils on n1, a primary that has lost its peer n2. */
+@Tag("clusters")
 class DrbdHandlerTest {
 
     private static final String HANDLER = "/usr/lib/drbd/crm-fence-peer.9.sh";

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.quorate.executor.linux.Posix;
 import org.quorate.membership.Timings;
 
 /** What the guardian does to be in time, and what it says of that. */
+@Tag("clusters")
 class GuardianTimingTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.api.control.AgentXml;
 
 /** Holds {@code crm_mon} to the installed one of Debian's pacemaker-cli-utils, on the same CIB. */
+@Tag("clusters")
 class CrmMonTest {
 
     private static final String DUMMY = "class='ocf' provider='heartbeat' type='Dummy'";

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import org.quorate.crmsh.lab.LabNode;
  * tests a few by default. If QUORATE_AGENTS names a file, it tests all and writes a table there.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class DebianAgentsIT {
 
     private static final Set<String> FEW = Set.of("ocf:heartbeat:IPaddr2", "ocf:heartbeat:nginx",

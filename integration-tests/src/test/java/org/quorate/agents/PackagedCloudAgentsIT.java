@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.quorate.crmsh.lab.LabNode;
  * commands are fakes on their node.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class PackagedCloudAgentsIT {
 
     private static final String FAKES = """

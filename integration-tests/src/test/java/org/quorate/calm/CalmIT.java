@@ -14,7 +14,7 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.model.text.Durations;
 
 /**
- * Runs {@code ./verify --calm} for 30 s, or for {@code -Dcalm.length}. It asserts no timings. No daemon
+ * Runs {@code ./verify --calm} for 30 s, or for {@code QUORATE_LENGTH}. It asserts no timings. No daemon
  * or lease may end, the leader may not change, and the service may not move, restart or fail.
  *
  * <p>The only accepted excuse is a stall of the whole machine, as when a hypervisor serves other guests. A
@@ -27,6 +27,7 @@ import org.quorate.model.text.Durations;
  * seconds, and only a delay of two seconds is excused. The report lists everything that was excused.
  */
 @Tag("alone")
+@Tag("release")
 class CalmIT {
 
     private static final Path REPORT = Path.of("target", "calm.txt");
@@ -37,7 +38,8 @@ class CalmIT {
     @Timeout(value = 4, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void nothingMovesWhileTheMachineIsBusy() throws IOException {
         try (var calm = Calm.start(System.getProperty("calm.failure-detection", ""))) {
-            var outcome = calm.hold(Durations.parse(System.getProperty("calm.length", "30s")).orElseThrow());
+            var length = System.getenv().getOrDefault("QUORATE_LENGTH", "30s");
+            var outcome = calm.hold(Durations.parse(length).orElseThrow());
             Files.createDirectories(REPORT.toAbsolutePath().getParent());
             Files.write(REPORT, outcome.report());
 

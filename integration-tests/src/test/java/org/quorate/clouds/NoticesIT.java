@@ -8,12 +8,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
 import org.quorate.crmsh.lab.LabNode;
 
 /** A pair with a power switch and no grace of its own, whose nodes read Azure's notices. */
+@Tag("release")
 class NoticesIT {
 
     private static final Duration RECOVERY = ClusterUnderTest.RECOVERY;

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.quorate.crmsh.lab.Poller;
  * for MySQL. The tests check which node gets the clients.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class ExamplesIT {
 
     private static final Duration OUTAGE_LIMIT = Duration.ofSeconds(20);

@@ -51,6 +51,7 @@ class FailoverIT {
     }
 
     @Test
+    @Tag("first")
     void theServiceFailsOverWhenAFollowerDies() throws IOException {
         test.awaitDcAwayFrom("web");
         var victim = test.active("web");

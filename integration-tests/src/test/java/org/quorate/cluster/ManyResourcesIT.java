@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * starts them in sequence. The status is polled rarely, because producing it slows the starts.
  */
 @Tag("alone")
+@Tag("release")
 class ManyResourcesIT {
 
     private static final int COUNT = Integer.getInteger("resources", 200);

@@ -12,12 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.crmsh.lab.LabNode;
 
 /** The example {@code mysql-replication}: three real servers under Debian's agent. */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
+@Tag("release")
 class ReplicationIT {
 
     private static final Path EXAMPLE = ClusterUnderTest.HOME.resolve("config-examples/mysql-replication");

@@ -5,11 +5,13 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.compare.Stack;
 
 /** Holds a running Quorate to Pacemaker's recorded conversations. Pacemaker need not be installed. */
+@Tag("release")
 class ConversationsIT {
 
     /** Only a story that goes wrong waits this long. */

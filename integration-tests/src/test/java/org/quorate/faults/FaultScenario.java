@@ -42,7 +42,7 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
                 + " " + victim.name().toLowerCase(java.util.Locale.ROOT) + " " + hold.toMillis() + "ms";
     }
 
-    /** The scenarios of every build: each procedure, and each kind of fault in one of the two clusters. */
+    /** The second layer's scenarios: each procedure, and each kind of fault in one of the two clusters. */
     static List<FaultScenario> few(List<Victim> victims) {
         if (victims.equals(OF_PAIR)) {
             return List.of(
@@ -153,11 +153,11 @@ record FaultScenario(Procedure procedure, Duration delay, Fault fault, Victim vi
     }
 
     /**
-     * The scenarios that the system property {@code faults} selects: {@code few}, {@code all}, or part of a
+     * The scenarios that the variable {@code QUORATE_FAULTS} selects: {@code few}, {@code all}, or part of a
      * name.
      */
     static List<FaultScenario> chosen(List<Victim> victims) {
-        var wish = System.getProperty("faults", "few");
+        var wish = System.getenv().getOrDefault("QUORATE_FAULTS", "few");
         return switch (wish) {
             case "few" -> few(victims);
             case "all" -> all(victims);

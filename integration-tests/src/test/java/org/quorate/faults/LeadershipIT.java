@@ -25,9 +25,11 @@ import org.quorate.crmsh.lab.Poller;
 /** Changes the leader repeatedly, and checks that the service and its clients are not affected. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("alone")
+@Tag("release")
 class LeadershipIT {
 
-    private static final int CHANGES = Integer.getInteger("leadership", Way.values().length);
+    private static final int CHANGES = Integer
+            .parseInt(System.getenv().getOrDefault("QUORATE_CHANGES", "" + Way.values().length));
     private static final Path FILE = Path.of("..", "target", "leadership.md");
     private static final String BURDEN = "burden";
 

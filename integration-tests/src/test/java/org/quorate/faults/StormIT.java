@@ -19,7 +19,7 @@ import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.inventory.Listed;
 
-/** The storm of every build. It runs alone, because its clusters have the default failure-detection. */
+/** The second layer's storm. It runs alone, because its clusters have the default failure-detection. */
 @Tag("alone")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
 class StormIT {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Holds an imported configuration to keepalived's recorded holders and calls. It need not be installed. */
+@Tag("release")
 class KeepalivedIT {
 
     /** Only an event that goes wrong waits this long. */

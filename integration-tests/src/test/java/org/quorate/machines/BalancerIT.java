@@ -32,6 +32,7 @@ import org.quorate.crmsh.lab.Poller;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("alone")
+@Tag("release")
 class BalancerIT {
 
     private static final String ADDRESS = "10.77.0.100";

@@ -28,6 +28,7 @@ import org.quorate.crmsh.lab.Poller;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Tag("alone")
+@Tag("release")
 class DatabaseIT {
 
     /** The number of rows written before and after each fault. */
@@ -110,6 +111,7 @@ class DatabaseIT {
     }
 
     @Test
+    @Tag("clusters")
     void theOtherMachineServesWhenOneLosesItsPower() throws IOException {
         var lost = test.active("database");
         var off = System.nanoTime();

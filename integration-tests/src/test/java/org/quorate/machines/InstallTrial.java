@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Installs the .deb on one machine. It needs {@code bin/package}, which every {@code ./verify} runs. */
-@Tag("alone")
+/** Installs the .deb on one machine. {@code ./verify --packages} builds it first. */
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class InstallTrial extends PackagedMachines {
 

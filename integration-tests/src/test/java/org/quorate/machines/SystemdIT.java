@@ -26,6 +26,7 @@ import org.quorate.crmsh.lab.LabPlan;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @Tag("alone")
+@Tag("release")
 class SystemdIT {
 
     /** Much longer than an orderly stop, but shorter than systemd's timeout. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.quorate.simulation.world.Seams;
 
 /** Searches every order of steps in small clusters. {@code ./verify --exhaustive SIZE} searches more. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("clusters")
 class ExhaustiveSearchTest {
 
     private static final long MOST = 1_500_000;

@@ -11,8 +11,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.simulation.environment.AgentBehaviour;
 import org.quorate.simulation.environment.FaultEffect;
 import org.quorate.simulation.scenario.ClusterShape;
@@ -21,45 +24,55 @@ import org.quorate.simulation.scenario.Trouble;
 import org.quorate.simulation.scenario.WitnessDraw;
 import org.quorate.state.Warrant;
 
-/** The seeds of every build. {@code ./verify --seeds N} runs more. */
+/** The seeds of the first two layers. {@code ./verify --seeds N} runs more. */
 class SeedsSimulationTest {
 
     /** How often each kind of fault must take effect, over all seeds. */
     private static final int LEAST = 5;
 
+    /** The second layer has the seeds up to 2,000. */
+    @ParameterizedTest
+    @ValueSource(strings = {"--seeds 160", "--seeds 30 --nodes 2",
+            "--seeds 10 --witness 1 --nodes 2 --nodes 3"})
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void someSeedsPass(String options) throws InterruptedException {
+        passed(options + " --from 2001");
+    }
+
+    private static Search passed(String options) throws InterruptedException {
+        var out = new ByteArrayOutputStream();
+        var search = new Search(SearchOptions.parse(options.split(" ", -1)),
+                new PrintStream(out, true, StandardCharsets.UTF_8));
+        assertThat(search.run()).as(() -> out.toString(StandardCharsets.UTF_8)).isZero();
+        return search;
+    }
+
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Tag("clusters")
     void twoThousandSeedsPassAndEachFaultTakesEffect() throws InterruptedException {
-        var out = new ByteArrayOutputStream();
-        var search = new Search(SearchOptions.parse("--seeds", "2000", "--from", "1"),
-                new PrintStream(out, true, StandardCharsets.UTF_8));
+        var search = passed("--seeds 2000 --from 1");
 
-        int status = search.run();
-
-        assertThat(status).as(out.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(faults().filter(fault -> search.happenings().of(fault) < LEAST))
                 .as("faults that took effect: %s", search.happenings()).isEmpty();
     }
 
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Tag("clusters")
     void seedsOfPairsPassAndEachWarrantIsUsed() throws InterruptedException {
-        var out = new ByteArrayOutputStream();
-        var search = new Search(SearchOptions.parse("--seeds", "250", "--from", "1", "--nodes", "2"),
-                new PrintStream(out, true, StandardCharsets.UTF_8));
+        var search = passed("--seeds 250 --from 1 --nodes 2");
 
-        assertThat(search.run()).as(out.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(List.of(Warrant.OUT, Warrant.FENCED, Warrant.CONFIRMED))
                 .allMatch(warrant -> search.happenings().of(warrant) > 0);
     }
 
     @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Tag("clusters")
     void seedsWithAWitnessPassAndResetMachines() throws InterruptedException {
-        var out = new ByteArrayOutputStream();
-        var search = new Search(
-                SearchOptions.parse("--seeds", "80", "--witness", "1", "--nodes", "2", "--nodes", "3"),
-                new PrintStream(out, true, StandardCharsets.UTF_8));
+        var search = passed("--seeds 80 --witness 1 --nodes 2 --nodes 3");
 
-        assertThat(search.run()).as(out.toString(StandardCharsets.UTF_8)).isZero();
         assertThat(List.<Enum<?>>of(Warrant.FENCED, FaultEffect.FENCED, FaultEffect.RESET))
                 .allMatch(effect -> search.happenings().of(effect) > 0);
     }

@@ -11,6 +11,7 @@ import static org.quorate.simulation.witness.WitnessCase.Chance.SHOT;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -35,6 +36,7 @@ import org.quorate.simulation.world.Seams;
  * The rules of the witness hold in every order of steps and in whole simulated clusters, and each is needed.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("clusters")
 class WitnessSearchTest {
 
     private static final NodeName OWNER = new NodeName("n1");

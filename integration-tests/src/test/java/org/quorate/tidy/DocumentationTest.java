@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class DocumentationTest {
     }
 
     @Test
+    @Tag("clusters")
     void theSiteIsBuiltWithASearchAndFetchesNothing(@TempDir Path folder)
             throws IOException, InterruptedException {
         var build = new ProcessBuilder(ROOT.resolve("bin/site").toString(), folder.resolve("html").toString())

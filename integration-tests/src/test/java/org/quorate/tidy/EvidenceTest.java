@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/release}, in a repository whose {@code ./verify} does what the files beside it say. */
+@Tag("clusters")
 class EvidenceTest {
 
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -171,19 +172,5 @@ class EvidenceTest {
         assertThat(type("bin/release c; touch edit; bin/release")).contains("has no part 'c'",
                 "committed code");
         assertThat(folder.resolve("calls")).doesNotExist();
-    }
-
-    @Test
-    void everyLongTestOfVerifyIsInAPart() throws IOException {
-        var parts = Files.readString(ROOT.resolve("config/release.txt"));
-        var flags = Pattern.compile("(?m)^ +\\./verify (--\\w+)")
-                .matcher(Files.readString(ROOT.resolve("verify")))
-                .results().map(found -> found.group(1));
-
-        assertThat(flags.filter(flag -> !parts.contains("| " + flag + " ")))
-                .as("the flags that prove no promise")
-                .containsExactlyInAnyOrder("--release", "--quick", "--test", "--minutes", "--replay",
-                        "--idle",
-                        "--coverage");
     }
 }

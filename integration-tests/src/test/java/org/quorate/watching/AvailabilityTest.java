@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The page's strip of availability. A result has the seconds served and down of each day, and the per cent.
  */
+@Tag("clusters")
 class AvailabilityTest {
 
     @ParameterizedTest(name = "{0}")

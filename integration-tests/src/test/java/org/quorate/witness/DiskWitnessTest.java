@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.quorate.daemon.witness.WitnessStores;
 import org.quorate.witness.WitnessEffect.Upkeep;
 
 /** Real block devices, with Debian's sbd as the peer for the format. */
+@Tag("clusters")
 class DiskWitnessTest {
 
     private final List<LoopDisk> disks = new ArrayList<>();

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import org.quorate.witness.WitnessEffect.Upkeep;
 
 /** Azurite with TLS, MinIO, and mocks of the metadata services and of faulty stores. All are on loopback. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class ObjectWitnessTest {
 
     private final List<Process> processes = new ArrayList<>();

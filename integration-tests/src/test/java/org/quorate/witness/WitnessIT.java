@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -183,6 +184,7 @@ class WitnessIT {
 
     @Order(5)
     @Test
+    @Tag("release")
     void withAnObjectACutCableCostsTheIdleNode() throws IOException {
         ObjectServer.MINIO.startIn(test);
         assertThat(ObjectServer.MINIO.addTo(test, "mistyped").text()).hasLineCount(1)
@@ -207,6 +209,7 @@ class WitnessIT {
 
     @Order(6)
     @Test
+    @Tag("release")
     void aDrillProvesIt() throws IOException {
         var owner = test.active("data");
         var other = test.another(owner);

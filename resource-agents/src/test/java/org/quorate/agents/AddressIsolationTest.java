@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Isolation removes what resources have set up, whichever provider's agent did it. */
+@Tag("clusters")
 class AddressIsolationTest {
 
     private static final Pattern ADDRESS = Pattern.compile("inet6? (?!fe80)(\\S+)");

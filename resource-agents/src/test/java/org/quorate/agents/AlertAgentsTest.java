@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the alert agents against receivers on the loopback address. */
+@Tag("clusters")
 class AlertAgentsTest {
 
     private static final String TEXT = "quorum is lost; \"$(id)\" \\ <b>\nBcc: x";

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Debian's agents, run by our executor in a JVM inside a network namespace. */
+@Tag("clusters")
 class ForeignAgentsTest {
 
     private static List<String> lifeOf(Path folder, String... agentAndParameters) throws Exception {

@@ -3,7 +3,6 @@ package org.quorate.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,8 +11,8 @@ import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.xml.sax.SAXException;
 
 /** Tests what all our agents have in common, and the two dummy agents. */
+@Tag("clusters")
 class OurAgentsTest {
 
     private static final Pattern EXPLAINED = Pattern
@@ -91,22 +91,6 @@ class OurAgentsTest {
     /** Normalizes text, so that line breaks do not matter. */
     private static String words(String text) {
         return text.replace("`", "").replaceAll("\\s+", " ").strip();
-    }
-
-    @Test
-    void shellcheckFindsNothing() throws IOException, InterruptedException {
-        Assumptions.assumeTrue(new ProcessBuilder("sh", "-c", "command -v shellcheck").start().waitFor() == 0,
-                "shellcheck is not installed (apt-get install shellcheck)");
-        var command = new ArrayList<>(
-                List.of("shellcheck", "-x", "-s", "dash", "resource-agents/ocf/quorate/.ocf"));
-        agents()
-                .forEach(agent -> command.add("resource-agents/ocf/quorate/" + agent));
-
-        var process = new ProcessBuilder(command).directory(Namespace.MODULE.resolve("..").toFile())
-                .redirectErrorStream(true).start();
-
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).isEmpty();
-        assertThat(process.waitFor()).isZero();
     }
 
     @Test

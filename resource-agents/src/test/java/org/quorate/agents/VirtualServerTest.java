@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the IPVS commands issued as real servers come and go. IPVS itself is tested on virtual machines. */
+@Tag("clusters")
 class VirtualServerTest {
 
     private static final String SERVICE = "-t 10.9.0.9:80";

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.api.ApiServer;
@@ -95,6 +96,7 @@ class SeatsTest {
     }
 
     @Test
+    @Tag("clusters")
     void otherUsersCannotTakeTheSeatsOfRoot() throws Exception {
         Assumptions.assumeTrue(System.getProperty("user.name").equals("root"),
                 "only root can be another user");

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,7 @@ class PortsTest extends RoutesFixture {
     }
 
     @Test
+    @Tag("clusters")
     void theClustersCertificateGetsFurtherNames() throws IOException {
         open("api=" + address);
         assertThat(shown("")).contains("DNS:n1").doesNotContain("example");
@@ -119,6 +121,7 @@ class PortsTest extends RoutesFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"rsa:2048", "ec -pkeyopt ec_paramgen_curve:P-384"})
+    @Tag("clusters")
     void allButTheShellGetTheCompanysCertificateAndItsRenewal(String key) throws IOException {
         company("first", key, "first.crt first.key");
         open("api=" + address);
@@ -132,6 +135,7 @@ class PortsTest extends RoutesFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"second.crt", "second.key", "second.crt first.key", "/dev/null"})
+    @Tag("clusters")
     void aFileThatCannotBeUsedLeavesTheClustersCertificate(String files) throws IOException {
         company("first", "ec -pkeyopt ec_paramgen_curve:P-256", "first.crt");
         company("second", "ec -pkeyopt ec_paramgen_curve:P-256", files);

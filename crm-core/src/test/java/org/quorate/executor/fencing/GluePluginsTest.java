@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.quorate.agent.FenceOutcome;
 import org.quorate.executor.ExecutorFixture;
 
 /** Runs Debian's cluster-glue. Its plugin {@code external/ipmi} calls a fake {@code ipmitool}. */
+@Tag("clusters")
 class GluePluginsTest {
 
     private static final Path PROGRAMS = Path.of("/usr/sbin");

@@ -17,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.state.Guard;
 
 /** An executor beside a real guardian, which acts while the daemon stands still or has other orders. */
+@Tag("clusters")
 class ClosedResourcesTest {
 
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
@@ -176,6 +177,7 @@ class GuardianHoldsTest {
     }
 
     @Test
+    @Tag("clusters")
     void pausesWhatCanBePausedAndKillsWhatCannotBeMovedIntoItsGroup() throws IOException {
         needsFreezer();
         shop.run(shop.detached("db", ""));
@@ -195,6 +197,7 @@ class GuardianHoldsTest {
     }
 
     @Test
+    @Tag("clusters")
     void killsWhatItsAgentIsStillStarting() throws IOException {
         needsFreezer();
         shop.submit(ExecutorFixture.call(shop.agent("slow", "echo $$ >\"$HA_RSCTMP/agent\"; sleep 1000"),

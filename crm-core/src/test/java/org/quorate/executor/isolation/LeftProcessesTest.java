@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.quorate.executor.linux.Posix;
 import org.quorate.executor.linux.ProcessTable;
 
 /** The agents here know nothing of their workers: a stop does nothing, and a probe finds nothing. */
+@Tag("clusters")
 class LeftProcessesTest {
 
     private static final String DEAF_WORKER = "env -i setsid sh -c 'trap \"\" TERM; exec sleep 1000' & "

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentAction;
@@ -22,6 +23,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.executor.ExecutorFixture;
 import org.quorate.executor.folders.ExecutorSettings.Tracking;
 
+@Tag("clusters")
 class PausesTest {
 
     private ExecutorFixture shop;

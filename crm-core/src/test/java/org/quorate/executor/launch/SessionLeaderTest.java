@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -173,6 +174,7 @@ class SessionLeaderTest {
     }
 
     @Test
+    @Tag("clusters")
     void itIsFoundInAGroupBelowThatOfItsResource() throws IOException, InterruptedException {
         var groups = ResourceCgroups.open("test-" + UUID.randomUUID());
         assumeTrue(groups.folder().isPresent(), "needs a writable cgroup v2");
@@ -201,6 +203,7 @@ class SessionLeaderTest {
 
     /** A pause can come just as a monitor begins. */
     @Test
+    @Tag("clusters")
     void itStopsInAFrozenGroupAndCanBeKilledThere() throws IOException, InterruptedException {
         var groups = ResourceCgroups.open("test-" + UUID.randomUUID());
         assumeTrue(groups.obstacleToFreezing().isEmpty(), "needs a writable cgroup v2");

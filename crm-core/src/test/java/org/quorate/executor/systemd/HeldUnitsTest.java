@@ -17,6 +17,7 @@ import org.freedesktop.dbus.types.UInt32;
 import org.freedesktop.dbus.types.Variant;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.quorate.executor.tracking.Doubt;
 import org.quorate.model.AgentName;
 
 /** A unit with isolation=kill must stay down after a kill, and leave nothing after a stop. */
+@Tag("clusters")
 class HeldUnitsTest {
 
     @TempDir

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import org.freedesktop.dbus.exceptions.DBusException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.model.AgentName;
 
 /** Tests units as resources, against a fake systemd on a private bus. */
+@Tag("clusters")
 class SystemdUnitsTest {
 
     @TempDir

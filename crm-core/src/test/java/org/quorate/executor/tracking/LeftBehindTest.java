@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentCall;
@@ -76,6 +77,7 @@ class LeftBehindTest {
     }
 
     @Test
+    @Tag("clusters")
     void findsByControlGroupAServiceThatHidItsMarks(@TempDir Path folder) throws IOException {
         try (var shop = ExecutorFixture.in(folder, Tracking.CGROUPS)) {
             Assumptions.assumeTrue(ResourceCgroups.open(shop.settings.nodeToken()).folder().isPresent(),
@@ -107,6 +109,7 @@ class LeftBehindTest {
     }
 
     @Test
+    @Tag("clusters")
     void findsWhatDebiansAgentStartsThroughSu(@TempDir Path folder) throws IOException {
         Assumptions.assumeTrue("root".equals(System.getProperty("user.name")),
                 "su asks others for a password");

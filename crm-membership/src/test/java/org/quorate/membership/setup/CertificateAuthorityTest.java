@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.NodeName;
@@ -71,6 +72,7 @@ class CertificateAuthorityTest {
     }
 
     @Test
+    @Tag("clusters")
     void opensslsStrictCheckTakesTheCertificateOfTheApi(@TempDir Path folder)
             throws IOException, GeneralSecurityException, InterruptedException {
         assumeTrue(Files.exists(Path.of("/usr/bin/openssl")), "needs openssl (apt-get install openssl)");

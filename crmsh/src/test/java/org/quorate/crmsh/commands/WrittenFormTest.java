@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.codec.ConfigurationJson;
@@ -198,6 +199,7 @@ class WrittenFormTest {
     }
 
     @Test
+    @Tag("clusters")
     void pacemakerAcceptsTheFileAndTheSavedXml() throws IOException, InterruptedException {
         var saved = folder.resolve("saved.xml");
         shell.crm("configure save xml " + saved);
