@@ -53,14 +53,14 @@ class EventTableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"75, 0.75, met, met", "76, 0.75, **missed**, met", "75, 0.76, met, **missed**"})
+    @CsvSource({"75, 1.0, met, met", "76, 1.0, **missed**, met", "75, 1.01, met, **missed**"})
     void anIdleNodeHasTwoBudgets(double mebibytes, double percent, String memory, String processor) {
         var title = "nginx: " + IdleCost.NAME;
         table.add(title, Product.QUORATE, idle(mebibytes, percent));
         table.add(title, Product.PACEMAKER, idle(100, 0.5));
 
         assertThat(printed.getFirst()).endsWith("| untouched: met; 0.75 of the memory: " + memory
-                + "; 1.5 times the processor: " + processor + " |");
+                + "; twice the processor: " + processor + " |");
         assertThat(table.missed().contains(title)).isEqualTo(!memory.equals(processor));
     }
 

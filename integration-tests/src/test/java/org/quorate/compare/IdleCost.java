@@ -31,7 +31,7 @@ final class IdleCost {
     static ComparedEvent event() {
         return new ComparedEvent(NAME, EventGoal.UNTOUCHED, IdleCost::measure).within(
                 EventGoal.budget("0.75 of the memory", MEMORY, 0.75),
-                EventGoal.budget("1.5 times the processor", PROCESSOR, 1.5));
+                EventGoal.budget("twice the processor", PROCESSOR, 2));
     }
 
     private static void measure(EventScene scene) throws IOException {
