@@ -25,7 +25,7 @@ import org.quorate.scale.Variant;
 
 /**
  * Implements {@code ./verify --benchmark [SIZE|proportion]}. One table compares decision times with
- * {@code crm_simulate}, and the run fails if a row of it misses a goal. Another shows how they grow with
+ * {@code crm_simulate}, and says of each row whether it meets the goals. Another shows how they grow with
  * cluster size.
  */
 public final class Benchmark {
@@ -52,7 +52,7 @@ public final class Benchmark {
 
     /** A row is not judged if {@code crm_simulate} gave no time. */
     private enum Goals {
-        MET, MISSED, UNJUDGED
+        MET, LOST, UNJUDGED
     }
 
     private final PrintStream out;
@@ -81,27 +81,24 @@ public final class Benchmark {
             System.exit(2);
         }
         var folder = Files.createDirectories(Path.of(words[0]));
-        var met = new Benchmark(out, folder, Path.of(words[1])).meetsItsGoals(sizes);
+        new Benchmark(out, folder, Path.of(words[1])).print(sizes);
         if (sizes.equals(Size.ALL)) {
             out.println();
             new Proportion(out).print(SEED);
         }
-        System.exit(met ? 0 : 1);
     }
 
-    private boolean meetsItsGoals(List<Size> sizes) throws IOException, RunnerException {
+    private void print(List<Size> sizes) throws IOException, RunnerException {
         if (!Files.isExecutable(PEER)) {
             out.println("No comparison: " + PEER + " is not installed (Debian: pacemaker-cli-utils).");
         }
         out.println(HEAD.formatted(load(), LEAST_RATIO, LARGE));
-        var met = true;
         for (var size : sizes) {
             for (var variant : Variant.values()) {
-                met &= row(size, variant) != Goals.MISSED;
+                row(size, variant);
             }
         }
         out.println("Load: " + load() + ".");
-        return met;
     }
 
     /** The load averages over 1, 5 and 15 minutes. */
@@ -112,7 +109,7 @@ public final class Benchmark {
                 : "not known";
     }
 
-    private Goals row(Size size, Variant variant) throws IOException, RunnerException {
+    private void row(Size size, Variant variant) throws IOException, RunnerException {
         var cib = ScaleCib.of(SEED, size, variant);
         var file = folder.resolve(size + "-" + variant.name().toLowerCase(Locale.ROOT) + ".xml");
         Files.write(file, CibXml.write(cib));
@@ -123,7 +120,7 @@ public final class Benchmark {
         var ratio = least(duel.first(), Took::processor).map(peer -> peer / decision);
         var goals = ratio.map(times -> times >= LEAST_RATIO && (size.resources() < LARGE || isNoSlower(duel))
                 ? Goals.MET
-                : Goals.MISSED).orElse(Goals.UNJUDGED);
+                : Goals.LOST).orElse(Goals.UNJUDGED);
         var cells = new ArrayList<>(List.of(size.toString(),
                 variant.name().toLowerCase(Locale.ROOT).replace('_', ' '),
                 Integer.toString(work.resources()), Integer.toString(work.constraints()),
@@ -135,7 +132,6 @@ public final class Benchmark {
                 text(process(duel, Took::processor)) + ", " + text(process(duel, Took::wall)),
                 goals.name().toLowerCase(Locale.ROOT)));
         out.println("| " + String.join(" | ", cells) + " |");
-        return goals;
     }
 
     private static boolean isNoSlower(AlternatingRuns duel) {

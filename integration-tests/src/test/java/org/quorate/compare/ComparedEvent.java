@@ -7,8 +7,8 @@ import java.util.List;
  * Something that happens to a service, on both products.
  *
  * @param runs how often it is played; odd, so that there is a median
- * @param goal fails the comparison if it is missed
- * @param budgets for speed and cost beside Pacemaker; they fail it too, in a run of both products
+ * @param goal what must become of the service, and perhaps how soon
+ * @param budgets for speed and cost beside Pacemaker; they are judged in a run of both products
  */
 record ComparedEvent(String name, int runs, EventGoal goal, List<EventGoal> budgets, Script script) {
 

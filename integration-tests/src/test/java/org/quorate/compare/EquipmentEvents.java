@@ -93,16 +93,14 @@ final class EquipmentEvents {
 
     static ComparedEvent dcAfterBlackout() {
         return new ComparedEvent("the switch returns after 6 s", 3,
-                EventGoal.of("a DC within 2 s", _ -> true),
+                EventGoal.within("a DC within 2 s", "a DC after", ELECTION),
                 scene -> {
                     scene.blackout(Duration.ofSeconds(6));
                     var returned = System.nanoTime();
-                    EventScene.within(Duration.ofMinutes(1), () -> agreeOnADc(scene));
-                    var taken = Duration.ofNanos(System.nanoTime() - returned);
-                    scene.note("a DC after", Figure.of(taken));
-                    if (taken.compareTo(ELECTION) > 0) {
-                        scene.harm("no DC within 2 s");
+                    if (!EventScene.within(Duration.ofMinutes(1), () -> agreeOnADc(scene))) {
+                        scene.harm("no DC within a minute");
                     }
+                    scene.note("a DC after", Figure.of(Duration.ofNanos(System.nanoTime() - returned)));
                 });
     }
 

@@ -22,11 +22,8 @@ final class EventTable {
 
     private record Row(String title, ComparedEvent event, Map<Product, EventOutcome> outcomes) {
 
-        boolean meets(EventGoal goal) {
-            var ours = outcomes.get(Product.QUORATE);
-            var theirs = outcomes.get(Product.PACEMAKER);
-            return ours != null && goal.isMetBy(ours)
-                    && (theirs == null || goal.beside().test(ours, theirs));
+        EventGoal.Result judge(EventGoal goal) {
+            return goal.judge(outcomes.get(Product.QUORATE), outcomes.get(Product.PACEMAKER));
         }
 
         String cells(Function<EventOutcome, String> words) {
@@ -52,7 +49,7 @@ final class EventTable {
         }
 
         private String verdicts() {
-            return goals().map(goal -> goal.words() + (meets(goal) ? ": met" : ": **missed**"))
+            return goals().map(goal -> goal.words() + ": " + judge(goal).words())
                     .collect(Collectors.joining("; "));
         }
     }
@@ -83,9 +80,9 @@ final class EventTable {
         return Optional.ofNullable(rows.get(title));
     }
 
-    /** The titles of the events that miss their goal or a budget. */
-    synchronized List<String> missed() {
-        return rows.values().stream().filter(row -> !row.goals().allMatch(row::meets))
+    /** The titles of the events in which the goal or a budget has this result. */
+    synchronized List<String> titles(EventGoal.Result result) {
+        return rows.values().stream().filter(row -> row.goals().map(row::judge).anyMatch(result::equals))
                 .map(Row::title).toList();
     }
 

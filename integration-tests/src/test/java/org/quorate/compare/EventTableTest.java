@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.quorate.compare.EventGoal.Result;
 import org.quorate.compare.EventOutcome.Fate;
 import org.quorate.compare.Stack.Product;
 
@@ -30,30 +32,35 @@ class EventTableTest {
                 new LinkedHashMap<>());
     }
 
-    private boolean meets(String title, EventOutcome ours) {
+    private Result result(String title, EventOutcome ours) {
         table.add(title, Product.QUORATE, ours);
         table.add(title, Product.PACEMAKER, outcome(8000, Fate.KILLED));
-        return !table.missed().contains(title);
+        return result(title);
+    }
+
+    private Result result(String title) {
+        return Stream.of(Result.FAILED, Result.LOST).filter(result -> table.titles(result).contains(title))
+                .findFirst().orElse(Result.MET);
     }
 
     @Test
     void aHiccupMayCostHalfASecondMoreAndNothingElse() {
-        assertThat(meets(BLACKOUT, outcome(3500, Fate.SAME))).isTrue();
+        assertThat(result(BLACKOUT, outcome(3500, Fate.SAME))).isEqualTo(Result.MET);
         assertThat(printed).containsExactly("| nginx: blackout of 3 s | 3.50 s, same process | 8.00 s, killed"
                 + " | untouched, at most 3.50 s: met |");
-        assertThat(meets(BLACKOUT, outcome(3501, Fate.SAME))).isFalse();
-        assertThat(meets(BLACKOUT, outcome(3000, Fate.ENDED))).isFalse();
-        assertThat(meets(BLACKOUT, outcome(3000, Fate.SAME, "n2"))).isFalse();
+        assertThat(result(BLACKOUT, outcome(3501, Fate.SAME))).isEqualTo(Result.LOST);
+        assertThat(result(BLACKOUT, outcome(3000, Fate.ENDED))).isEqualTo(Result.FAILED);
+        assertThat(result(BLACKOUT, outcome(3000, Fate.SAME, "n2"))).isEqualTo(Result.FAILED);
     }
 
     @Test
     void aPowerLossIsJudgedBesidePacemakers() {
-        assertThat(meets(POWER_LOSS, outcome(790, Fate.KILLED))).isTrue();
-        assertThat(meets(POWER_LOSS, outcome(810, Fate.KILLED))).isFalse();
+        assertThat(result(POWER_LOSS, outcome(790, Fate.KILLED))).isEqualTo(Result.MET);
+        assertThat(result(POWER_LOSS, outcome(810, Fate.KILLED))).isEqualTo(Result.LOST);
     }
 
     @ParameterizedTest
-    @CsvSource({"75, 1.0, met, met", "76, 1.0, **missed**, met", "75, 1.01, met, **missed**"})
+    @CsvSource({"75, 1.0, met, met", "76, 1.0, **lost**, met", "75, 1.01, met, **lost**"})
     void anIdleNodeHasTwoBudgets(double mebibytes, double percent, String memory, String processor) {
         var title = "nginx: " + IdleCost.NAME;
         table.add(title, Product.QUORATE, idle(mebibytes, percent));
@@ -61,7 +68,7 @@ class EventTableTest {
 
         assertThat(printed.getFirst()).endsWith("| untouched: met; 0.75 of the memory: " + memory
                 + "; twice the processor: " + processor + " |");
-        assertThat(table.missed().contains(title)).isEqualTo(!memory.equals(processor));
+        assertThat(result(title)).isEqualTo(memory.equals(processor) ? Result.MET : Result.LOST);
     }
 
     @ParameterizedTest
@@ -72,11 +79,20 @@ class EventTableTest {
         table.add(title, Product.PACEMAKER, started(9000, figure, 100));
 
         table.add(title, Product.QUORATE, started(1000, figure, percent));
-        assertThat(table.missed()).doesNotContain(title);
+        assertThat(result(title)).isEqualTo(Result.MET);
         table.add(title, Product.QUORATE, started(1000, figure, percent + 1));
-        assertThat(table.missed()).contains(title);
+        assertThat(result(title)).isEqualTo(Result.LOST);
         table.add(title, Product.QUORATE, started(1000, "something else", 1));
-        assertThat(table.missed()).contains(title);
+        assertThat(result(title)).isEqualTo(Result.LOST);
+    }
+
+    @Test
+    void aLateElectionIsLostAndAnEventThatWasNotPlayedFails() {
+        var title = "nginx: the switch returns after 6 s";
+
+        assertThat(result(title)).isEqualTo(Result.FAILED);
+        assertThat(result(title, started(6000, "a DC after", 2))).isEqualTo(Result.MET);
+        assertThat(result(title, started(6000, "a DC after", 3))).isEqualTo(Result.LOST);
     }
 
     @Test
@@ -85,7 +101,7 @@ class EventTableTest {
 
         table.add(title, Product.QUORATE, idle(1000, 50));
 
-        assertThat(table.missed()).doesNotContain(title);
+        assertThat(result(title)).isEqualTo(Result.MET);
     }
 
     private static EventOutcome started(int silenceMs, String figure, int seconds) {
@@ -105,7 +121,7 @@ class EventTableTest {
                 List.of(outcome(100, Fate.SAME), EventOutcome.failed("no start"), outcome(300, Fate.SAME)));
 
         assertThat(runs.words()).isEqualTo("0.30 s, not measured, no start");
-        assertThat(meets(POWER_LOSS, runs)).isFalse();
+        assertThat(result(POWER_LOSS, runs)).isEqualTo(Result.FAILED);
     }
 
     @Test
