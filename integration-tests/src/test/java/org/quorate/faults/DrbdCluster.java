@@ -4,27 +4,32 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
+import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.BundledScript;
 import org.quorate.crmsh.lab.LabCommand;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabPlan;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.machines.DatabaseRig;
 
 /** Two virtual machines with DRBD, and perhaps an arbiter. Each node keeps its traces on its own disk. */
-sealed class DrbdCluster extends StormCluster permits DatabaseCluster {
+final class DrbdCluster extends StormCluster {
 
+    private static final Duration CALL = Duration.ofSeconds(20);
     private static final List<String> PROGRAMS = List.of("unit.pl", "database.pl", "boot-database.sh");
 
     private final ClusterUnderTest.Preparation preparation;
@@ -41,6 +46,44 @@ sealed class DrbdCluster extends StormCluster permits DatabaseCluster {
         this.preparation = preparation;
         var _ = onlooker.scheduleWithFixedDelay(() -> lab().nodes().stream().filter(DrbdCluster::isReset)
                 .forEach(node -> foundReset.putIfAbsent(node, Micros.now())), 0, 100, TimeUnit.MILLISECONDS);
+    }
+
+    /**
+     * Creates the database, and boots the nodes. As in config-examples, they have an arbiter and watchdogs,
+     * or are a pair with fence devices or a witness.
+     */
+    void bootWith(DatabaseRig database, StormShape shape) throws IOException {
+        checkDataWith(() -> faultOfTheData(database).stream().toList());
+        if (shape != StormShape.FENCED_PAIR) {
+            MysqlDrbd.enableWatchdogs(test().cluster());
+        }
+        database.create();
+        bootAll();
+    }
+
+    /** The database's resources, as a file on n2. */
+    String configuration(DatabaseRig database, StormShape shape) throws IOException {
+        var node = lab().node("n2");
+        Files.writeString(file(node, "storm.crm"),
+                (shape == StormShape.FENCED_PAIR ? PowerSwitch.inThePairsExample() : "")
+                        + database.configuration() + "property failure-detection=" + detection() + "\n");
+        return node.disk().resolve("storm.crm").toString();
+    }
+
+    private Optional<String> faultOfTheData(DatabaseRig database) {
+        try {
+            if (!database.isServingFromBothDisks()) {
+                return Optional.of("the client's rows do not reach both disks");
+            }
+            var cib = call(database.serving(), CALL, "/v1/cib");
+            if (!cib.succeeded() || cib.text().contains(DatabaseRig.BAN)) {
+                return Optional.of("DRBD still bans the promotion of a disk");
+            }
+            return Optional.of(database.lostRows()).filter(rows -> !rows.isEmpty())
+                    .map(rows -> rows.size() + " acknowledged rows are lost, from row " + rows.getFirst());
+        } catch (IOException | IllegalStateException e) {
+            return Optional.of("the database cannot be checked: " + e.getMessage());
+        }
     }
 
     void bootAll() throws IOException {

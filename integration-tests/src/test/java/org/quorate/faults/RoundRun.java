@@ -18,6 +18,7 @@ import org.quorate.crmsh.lab.LabNode;
 import org.quorate.faults.RoundRecord.Period;
 import org.quorate.faults.RoundRecord.Struck;
 import org.quorate.faults.RoundResult.Line;
+import org.quorate.machines.DatabaseRig;
 
 /** Plays one round, and hands what was seen to the judges. */
 final class RoundRun {
@@ -72,10 +73,12 @@ final class RoundRun {
     }
 
     /** Plays the first round of a database's machines, or the one after a round that has passed. */
-    static RoundResult play(StormRound round, DatabaseCluster cluster)
+    static RoundResult play(StormRound round, DrbdCluster cluster, DatabaseRig database)
             throws IOException, InterruptedException {
         var run = new RoundRun(round, cluster);
-        var unready = cluster.hasServed() ? List.<String>of() : run.configure(cluster.configuration());
+        var unready = database.writer().good() > 0
+                ? List.<String>of()
+                : run.configure(cluster.configuration(database, round.shape()));
         run.judgedFrom = Micros.now() - NoHarmJudge.GONE;
         return run.play(unready, HealingJudge.limit(round));
     }

@@ -11,12 +11,16 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.quorate.crmsh.lab.LabPlan;
+import org.quorate.faults.RoundRecord.Shot;
+import org.quorate.machines.DatabaseRig;
 
 /** {@code ./verify --storm}: one round after the other, until the time is over (docs/design/faults.md). */
 class StormTrial {
 
-    /** Its machines take minutes to set up, so they are kept until a round fails. */
-    private @Nullable DatabaseCluster database;
+    /** The machines take minutes to set up, so they are kept until a round fails. */
+    private @Nullable DrbdCluster machines;
+    private @Nullable DatabaseRig database;
     private @Nullable RecipeSite site;
 
     /** The set-up of a recipe does not count. */
@@ -93,11 +97,12 @@ class StormTrial {
     }
 
     private RoundResult playOnDatabase(StormRound round) throws IOException, InterruptedException {
-        if (database == null) {
-            database = new DatabaseCluster(round.shape());
-            database.switchOn();
+        if (machines == null || database == null) {
+            machines = new DrbdCluster(round.shape(), LabPlan.Init.LAB, DatabaseRig::prepare);
+            database = new DatabaseRig(machines.lab());
+            machines.bootWith(database, round.shape());
         }
-        var result = RoundRun.play(round, database);
+        var result = RoundRun.play(round, machines, database);
         if (!result.hasPassed()) {
             closeDatabase();
         }
@@ -106,9 +111,14 @@ class StormTrial {
 
     @AfterEach
     void closeDatabase() throws IOException {
-        if (database != null) {
-            ProgressPrinter.say(database.summary());
+        if (machines != null && database != null) {
+            long resets = machines.shots().stream().filter(shot -> shot.means() == Shot.Means.WATCHDOG)
+                    .count();
+            ProgressPrinter.say("acknowledged rows: " + database.writer().good() + ", fencings: "
+                    + (machines.shots().size() - resets) + ", resets: " + resets);
             database.close();
+            machines.close();
+            machines = null;
             database = null;
         }
     }

@@ -13,13 +13,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.LabNode;
-import org.quorate.crmsh.lab.MachineNode;
-import org.quorate.crmsh.lab.Poller;
 
 /**
  * Runs the example {@code mysql-drbd} on two machines and an arbiter, with a client that keeps inserting
@@ -31,73 +30,50 @@ import org.quorate.crmsh.lab.Poller;
 @Tag("release")
 class DatabaseIT {
 
-    /** The number of rows written before and after each fault. */
-    private static final int SOME = 20;
-
-    /** Written to the kernel log after a test has repaired its deliberate split brain. */
-    private static final String MENDED = "the split brain of a test is mended";
-    private static final String BAN = "drbd-fence-by-handler-mysql-disks";
+    private static final String BAN = DatabaseRig.BAN + "-mysql-disks";
     private static final Pattern STEPS = Pattern
             .compile("type on (?<loses>\\S+): '(?<first>[^']+)' \\(.*?\\), '(?<second>[^']+)';"
                     + " then on (?<keeps>\\S+): '(?<third>[^']+)'");
 
     private ClusterUnderTest test;
-    private Poller writer;
+    private DatabaseRig database;
+    private long testBegun;
 
     @BeforeAll
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void start() throws IOException {
         test = ClusterUnderTest.setUp(MysqlDrbd.plan(), List.of("arb"));
-        var example = new MysqlDrbd(ClusterUnderTest.HOME);
-        example.start(test.cluster());
-        test.prepareWith(example::prepare);
-        test.mend();
-        var arbiter = test.node("arb");
-        test.crm(arbiter, "configure", "load", "update", example.writeTo(arbiter).toString());
-        writer = example.poll(test.lab());
+        database = new DatabaseRig(test.lab());
+        database.start(test, _ -> {});
+        database.load(test, test.node("arb"), database.configuration());
     }
 
     @AfterAll
     void end() {
-        writer.close();
+        database.close();
         test.close();
     }
 
     @BeforeEach
     void serves() throws IOException {
-        awaitRows(SOME);
+        database.awaitRows(test);
         test.awaitSettled();
         assertThat(test.cluster().up()).hasSize(3);
+        testBegun = System.nanoTime();
     }
 
     /** After every test the disks must resync without a split brain, and no row may be lost. */
     @AfterEach
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void nothingIsLost() throws IOException {
-        test.mend();
-        test.await("both disks are in sync", ClusterUnderTest.RECOVERY,
-                () -> MysqlDrbd.isInSync((MachineNode) test.active("database")));
-        awaitRows(SOME);
-        assertThat(MysqlDrbd.missingUpTo(test.lab(), writer.good())).as("acknowledged rows that are lost")
-                .isEmpty();
-        assertThat(test.lab().nodes()).filteredOn(MachineNode.class::isInstance)
-                .flatExtracting(node -> sinceMended(((MachineNode) node).kernelLog()))
-                .noneMatch(line -> line.contains("Split-Brain"));
-    }
-
-    private static List<String> sinceMended(List<String> kernelLog) {
-        int mended = 0;
-        for (int i = 0; i < kernelLog.size(); i++) {
-            mended = kernelLog.get(i).contains(MENDED) ? i + 1 : mended;
-        }
-        return kernelLog.subList(mended, kernelLog.size());
+    void nothingIsLost(TestInfo finished) throws IOException {
+        database.finish(test, finished.getDisplayName(), testBegun);
     }
 
     /** The storm and the comparisons rely on the same check. */
     @Test
     void aPlantedLossOfARowIsFound() throws IOException {
         renumber(7, -7);
-        var missing = MysqlDrbd.missingUpTo(test.lab(), writer.good());
+        var missing = database.lostRows();
         renumber(-7, 7);
 
         assertThat(missing).containsExactly(7);
@@ -118,7 +94,7 @@ class DatabaseIT {
 
         lost.kill9();
 
-        awaitOther(lost, off);
+        database.awaitOther(test, lost, off);
         test.mend();
         assertThat(test.active("database")).isNotEqualTo(lost);
     }
@@ -147,7 +123,7 @@ class DatabaseIT {
 
         test.crm(test.node("arb"), "node", "standby", serves.name());
 
-        awaitOther(serves, begun);
+        database.awaitOther(test, serves, begun);
         test.awaitSettled();
         test.crm(test.node("arb"), "node", "online", serves.name());
         test.awaitSettled();
@@ -163,7 +139,7 @@ class DatabaseIT {
 
         cut.cutLink();
 
-        awaitOther(cut, begun);
+        database.awaitOther(test, cut, begun);
         assertThat(cut.isAlive()).as("%s was not reset before", cut.name()).isFalse();
         cut.healLink();
     }
@@ -177,8 +153,8 @@ class DatabaseIT {
 
         test.await("the machines have given the arbiter up", ClusterUnderTest.RECOVERY,
                 () -> (test.log(test.node("n1")) + test.log(test.node("n2"))).contains("lost node=arb"));
-        awaitRows(SOME);
-        assertThat(writer.firstFromAnother(serves, begun)).isEmpty();
+        database.awaitRows(test);
+        assertThat(database.writer().firstFromAnother(serves, begun)).isEmpty();
         test.mend();
         assertThat(test.active("database")).isEqualTo(serves);
     }
@@ -191,7 +167,7 @@ class DatabaseIT {
 
         hangs.pause();
 
-        awaitOther(hangs, begun);
+        database.awaitOther(test, hangs, begun);
         assertThat(hangs.isAlive()).as("%s was not reset before", hangs.name()).isFalse();
         test.mend();
         assertThat(test.active("database")).isNotEqualTo(hangs);
@@ -233,7 +209,7 @@ class DatabaseIT {
         test.await("the warnings are gone", ClusterUnderTest.RECOVERY,
                 () -> test.resource("disk").list("warnings", each -> each).isEmpty());
         for (var machine : List.of(serves, idle)) {
-            type(machine, "echo '<3>" + MENDED + "' >/dev/kmsg");
+            type(machine, "echo '<3>" + DatabaseRig.MENDED + "' >/dev/kmsg");
         }
     }
 
@@ -250,16 +226,5 @@ class DatabaseIT {
         var why = test.crm(test.node("arb"), "resource", "why", "disk").text();
         assertThat(why).contains(says);
         return why;
-    }
-
-    private void awaitOther(LabNode not, long since) {
-        test.await("the other machine serves", ClusterUnderTest.RECOVERY,
-                () -> writer.firstFromAnother(not, since).isPresent());
-    }
-
-    private void awaitRows(int more) {
-        int rows = writer.good() + more;
-        test.await("row " + rows + " is written", ClusterUnderTest.RECOVERY,
-                () -> writer.good() >= rows);
     }
 }

@@ -1,16 +1,20 @@
 package org.quorate.machines;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.quorate.machines.DatabaseRig.LIMIT;
+import static org.quorate.machines.DatabaseRig.PROMOTION;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.quorate.cluster.ClusterUnderTest;
@@ -24,24 +28,29 @@ import org.quorate.witness.LabWitness;
 
 /** {@code ./verify --pair RUNS WITNESS}: softdog, and the witness that {@code QUORATE_WITNESS} names. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WitnessTrial extends DatabasePair {
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+class WitnessTrial {
 
+    private final int runs = DatabaseRig.runs();
+    private ClusterUnderTest test;
+    private DatabaseRig database;
     private final String kind = System.getenv().getOrDefault("QUORATE_WITNESS", "disk");
     private LabWitness witness;
 
     @BeforeAll
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void start() throws IOException {
+        test = ClusterUnderTest.setUp(MysqlDrbd.pair(), List.of());
+        database = new DatabaseRig(test.lab());
         MysqlDrbd.enableWatchdogs(test.cluster());
-        example.start(test.cluster());
-        test.prepareWith(example::prepare);
-        test.mend();
+        database.start(test, _ -> {});
         var node = test.node("n1");
         witness = LabWitness.open(test, kind);
         var added = witness.add().text();
         assertThat(added).contains("survives");
         ProgressPrinter.say(added);
-        test.crm(node, "configure", "load", "update", example.writeTo(node).toString());
+        database.load(test, node, database.configuration());
         if (kind.equals("azurite")) {
             test.crm(node, "configure", "load", "update",
                     ClusterUnderTest.HOME + "/config-examples/mysql-drbd-azure/mysql-drbd-azure.crm");
@@ -49,22 +58,33 @@ class WitnessTrial extends DatabasePair {
         mend();
     }
 
-    @Override
-    void mend() throws IOException {
-        super.mend();
+    @AfterAll
+    void end() {
+        database.close();
+        test.close();
+    }
+
+    private void mend() {
+        database.mend(test);
+        awaitWitness("both have submitted", LabWitness::servesBoth);
+    }
+
+    private void finish(String event, long begun) throws IOException {
+        database.finish(test, event, begun);
         awaitWitness("both have submitted", LabWitness::servesBoth);
     }
 
     private void awaitWitness(String what, Predicate<JsonAt> condition) {
         test.await(what, LIMIT,
-                () -> test.cluster().get(serving(), "/v1/cluster/witness").filter(condition).isPresent());
+                () -> test.cluster().get(database.serving(), "/v1/cluster/witness").filter(condition)
+                        .isPresent());
     }
 
     @Order(1)
     @Test
     void aPowerOffLosesNoAcknowledgedRow() throws IOException {
         for (int run = 1; run <= runs; run++) {
-            var lost = serving();
+            var lost = database.serving();
             var other = (MachineNode) test.another(lost);
             int known = other.kernelLog().size();
             long off = System.nanoTime();
@@ -73,8 +93,7 @@ class WitnessTrial extends DatabasePair {
             test.await("the disk is promoted", LIMIT,
                     () -> other.kernelLog().stream().skip(known).anyMatch(line -> line.contains(PROMOTION)));
             long promotedMs = Duration.ofNanos(System.nanoTime() - off).toMillis();
-            test.await("the other machine serves", LIMIT,
-                    () -> writer.firstFromAnother(lost, off).isPresent());
+            database.awaitOther(test, lost, off);
 
             finish("power-off " + run + ", promoted after " + promotedMs + " ms", off);
         }
@@ -84,7 +103,7 @@ class WitnessTrial extends DatabasePair {
     @Test
     void aCutCableCostsTheIdleMachine() throws IOException {
         for (int run = 1; run <= runs; run++) {
-            var serves = serving();
+            var serves = database.serving();
             var idle = (MachineNode) test.another(serves);
             int known = idle.kernelLog().size();
             int logged = test.log(serves).length();
@@ -98,7 +117,7 @@ class WitnessTrial extends DatabasePair {
             assertThat(idle.kernelLog().stream().skip(known))
                     .anyMatch(line -> line.contains(ClusterUnderTest.RESET))
                     .noneMatch(line -> line.contains(PROMOTION));
-            awaitRows();
+            database.awaitRows(test);
             serves.healTowards(idle);
             finish("cut cable " + run, begun);
         }
@@ -108,7 +127,7 @@ class WitnessTrial extends DatabasePair {
     @Order(3)
     @Test
     void aDeadWitnessAndAShortBlackoutLeaveTheSameProcess() throws IOException, InterruptedException {
-        var serves = serving();
+        var serves = database.serving();
         var process = serves.exec("pidof", "mariadbd");
         long begun = System.nanoTime();
 
@@ -129,7 +148,7 @@ class WitnessTrial extends DatabasePair {
     @Order(4)
     @Test
     void withoutPeerAndWitnessBothAreResetAndNoRowIsLost() throws IOException {
-        var idle = (MachineNode) test.another(serving());
+        var idle = (MachineNode) test.another(database.serving());
         int known = idle.kernelLog().size();
         long begun = System.nanoTime();
 

@@ -23,7 +23,7 @@ class DatabaseDrillsTrial {
     void noDrillLosesARow() throws IOException {
         try (var lab = Lab.open(MysqlDrbd.plan())) {
             var stack = new QuorateOnMachines(lab, Protection.DEVICE);
-            try (var rig = new DatabaseRig(lab, stack, LOGS)) {
+            try (var rig = new SupervisedStack(lab, stack, LOGS)) {
                 rig.begin(Map.of());
                 var figures = new DrillFigures("mysql-drbd");
                 // The lab knows only the daemons that it has started, so that drill comes last. They start
@@ -32,9 +32,9 @@ class DatabaseDrillsTrial {
                     figures.measure(mishap, mishap.equals("daemon") ? 1 : 3, () -> {
                         rig.mend();
                         return stack.drill(mishap,
-                                mishap.equals("service") ? "database" : rig.serving().name());
+                                mishap.equals("service") ? "database" : rig.database().serving().name());
                     });
-                    assertThat(MysqlDrbd.missingUpTo(lab, rig.writer().good())).isEmpty();
+                    assertThat(rig.database().lostRows()).isEmpty();
                 }
             }
         }

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
-import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.NamespaceLab;
+import org.quorate.machines.DatabaseRig;
 
 /** Lets one event happen to a healthy cluster, and measures what it costs. */
 final class MachineEventRun {
@@ -25,22 +25,22 @@ final class MachineEventRun {
     /** The exit status of a daemon whose machine was reset. */
     private static final int KILLED = 137;
 
-    private final DatabaseRig rig;
+    private final SupervisedStack rig;
     private final long begun = System.nanoTime();
     private final List<String> turnedOff = new ArrayList<>();
     private final Map<String, Long> reached = new HashMap<>();
     private Optional<Duration> agentTime = Optional.empty();
 
-    private MachineEventRun(DatabaseRig rig) {
+    private MachineEventRun(SupervisedStack rig) {
         this.rig = rig;
     }
 
     /** Leaves the cluster healthy, except after the power loss. */
-    static MachineOutcome of(MachineEvent event, DatabaseRig rig) throws IOException {
+    static MachineOutcome of(MachineEvent event, SupervisedStack rig) throws IOException {
         rig.takeFoundOff();
         rig.power().forget();
         long recoveries = rig.countInServerLogs(CRASH_RECOVERY);
-        long starts = rig.countInServerLogs(DatabaseRig.STARTED);
+        long starts = rig.countInServerLogs(SupervisedStack.STARTED);
         var run = new MachineEventRun(rig);
         switch (event) {
             case BLACKOUT -> run.blackout();
@@ -48,10 +48,10 @@ final class MachineEventRun {
             case SHUTDOWN -> run.shutDown();
             case POWER_LOSS -> run.losePower();
         }
-        return new MachineOutcome(ClusterUnderTest.silence(rig.writer(), run.begun),
-                MysqlDrbd.missingUpTo(rig.lab(), rig.writer().good()).size(), run.ended(),
+        return new MachineOutcome(ClusterUnderTest.silence(rig.database().writer(), run.begun),
+                rig.database().lostRows().size(), run.ended(),
                 rig.countInServerLogs(CRASH_RECOVERY) - recoveries,
-                rig.countInServerLogs(DatabaseRig.STARTED) - starts,
+                rig.countInServerLogs(SupervisedStack.STARTED) - starts,
                 run.steps(), run.agentTime);
     }
 
@@ -99,8 +99,9 @@ final class MachineEventRun {
     }
 
     private void losePower() throws IOException {
-        var lost = rig.serving();
-        var other = rig.machines().stream().filter(each -> !each.equals(lost)).findFirst().orElseThrow();
+        var lost = rig.database().serving();
+        var other = rig.database().machines().stream().filter(each -> !each.equals(lost)).findFirst()
+                .orElseThrow();
         int known = other.kernelLog().size();
         turnedOff.add(lost.name());
         lost.kill9();
@@ -108,12 +109,12 @@ final class MachineEventRun {
             if (!reached.containsKey("declared lost") && rig.stack().hasLost(lost)) {
                 reached.put("declared lost", System.nanoTime());
             }
-            noteIfLogged("promoted", other, known, "role( Secondary -> Primary )");
+            noteIfLogged("promoted", other, known, DatabaseRig.PROMOTION);
             noteIfLogged("mounted", other, known, "(drbd0): mounted filesystem");
-            return rig.writer().firstFromAnother(lost, begun).isPresent();
+            return rig.database().writer().firstFromAnother(lost, begun).isPresent();
         });
         rig.power().shots().stream().findFirst().ifPresent(shot -> reached.put("fenced", shot.nanos()));
-        long served = rig.writer().firstFromAnother(lost, begun).orElseThrow().nanos();
+        long served = rig.database().writer().firstFromAnother(lost, begun).orElseThrow().nanos();
         reached.put("first row", served);
         agentTime = rig.stack().agentTime(begun, served);
     }

@@ -93,7 +93,7 @@ class MachinesTrial {
         var name = "set-up | " + protection.title() + " | " + product.title();
         var logs = FOLDER.resolve((product + "-" + protection).toLowerCase(Locale.ROOT));
         try (var lab = Lab.open(protection.plan());
-                var rig = new DatabaseRig(lab, stack(product, protection, lab), logs)) {
+                var rig = new SupervisedStack(lab, stack(product, protection, lab), logs)) {
             rig.begin(product == Product.QUORATE ? properties : Map.of());
             for (var event : events) {
                 name = name(event, protection, product);

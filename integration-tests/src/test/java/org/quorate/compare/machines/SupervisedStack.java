@@ -15,17 +15,15 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
-import org.quorate.cluster.ClusterUnderTest;
 import org.quorate.cluster.PowerSwitch;
-import org.quorate.crmsh.demo.MysqlDrbd;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.LabProcess;
 import org.quorate.crmsh.lab.MachineNode;
-import org.quorate.crmsh.lab.Poller;
+import org.quorate.machines.DatabaseRig;
 
-/** The example's machines under one product, with a power switch and a client that keeps inserting rows. */
-final class DatabaseRig implements AutoCloseable {
+/** Runs a {@link DatabaseRig} under either product, with a power switch. It restarts what is down. */
+final class SupervisedStack implements AutoCloseable {
 
     /** What MariaDB logs at each start. */
     static final String STARTED = "ready for connections";
@@ -38,14 +36,13 @@ final class DatabaseRig implements AutoCloseable {
     private final Lab lab;
     private final MachineStack stack;
     private final Path logs;
-    private final MysqlDrbd example = new MysqlDrbd(ClusterUnderTest.HOME);
     private final Map<LabNode, LabProcess> daemons = new HashMap<>();
     private final List<String> foundOff = new ArrayList<>();
     private final PowerSwitch power;
-    private final Poller writer;
+    private final DatabaseRig database;
 
     /** @param logs the folder that gets the logs of all nodes */
-    DatabaseRig(Lab lab, MachineStack stack, Path logs) throws IOException {
+    SupervisedStack(Lab lab, MachineStack stack, Path logs) throws IOException {
         this.lab = lab;
         this.stack = stack;
         this.logs = Files.createDirectories(logs);
@@ -55,22 +52,21 @@ final class DatabaseRig implements AutoCloseable {
             }
         }
         power = new PowerSwitch(lab);
-        writer = example.poll(lab);
+        database = new DatabaseRig(lab);
     }
 
     /** Creates the database and waits until it serves. */
     void begin(Map<String, String> properties) throws IOException {
-        example.install(lab);
+        database.create();
         for (var node : lab.nodes()) {
-            prepare(node);
+            equip(node);
         }
-        example.makeDatabase(lab);
         await("the cluster has formed", SLOW_POLL, () -> startWhatIsDown() && stack.isSettled());
         for (var property : properties.entrySet()) {
             stack.setProperty(property.getKey(), property.getValue());
         }
         var node = lab.nodes().getFirst();
-        stack.load(Files.readString(node.seenFromHere(example.writeTo(node))).replace(" datadir=",
+        stack.load(database.configuration().replace(" datadir=",
                 " log=" + node.disk().resolve(SERVER_LOG) + " datadir="));
         mend();
         if (countInServerLogs(STARTED) == 0) {
@@ -78,8 +74,7 @@ final class DatabaseRig implements AutoCloseable {
         }
     }
 
-    private void prepare(LabNode node) throws IOException {
-        example.prepare(node);
+    private static void equip(LabNode node) throws IOException {
         PowerSwitch.install(node);
         Files.writeString(node.seenFromHere(node.disk().resolve(SERVER_LOG)), "", StandardOpenOption.CREATE,
                 StandardOpenOption.APPEND);
@@ -93,8 +88,8 @@ final class DatabaseRig implements AutoCloseable {
         return stack;
     }
 
-    Poller writer() {
-        return writer;
+    DatabaseRig database() {
+        return database;
     }
 
     PowerSwitch power() {
@@ -103,17 +98,6 @@ final class DatabaseRig implements AutoCloseable {
 
     LabProcess daemon(LabNode node) {
         return Objects.requireNonNull(daemons.get(node));
-    }
-
-    List<MachineNode> machines() {
-        return lab.nodes().stream().filter(MachineNode.class::isInstance).map(MachineNode.class::cast)
-                .toList();
-    }
-
-    /** The machine that acknowledged the last row. */
-    MachineNode serving() {
-        return (MachineNode) lab.node(writer.since(Long.MIN_VALUE).reversed().stream()
-                .filter(Poller.Answer::ok).findFirst().orElseThrow().text());
     }
 
     /** The nodes that were found without power since the last call, once for each time. */
@@ -132,7 +116,8 @@ final class DatabaseRig implements AutoCloseable {
                 foundOff.add(node.name());
                 keepKernelLog(node);
                 node.revive();
-                prepare(node);
+                DatabaseRig.prepare(node);
+                equip(node);
                 daemons.remove(node);
             }
             if (!daemons.containsKey(node) || !daemon(node).isAlive()) {
@@ -146,18 +131,14 @@ final class DatabaseRig implements AutoCloseable {
     /** Starts what is down, until rows are written to both disks and the cluster has settled. */
     void mend() throws IOException {
         await("the database serves from both disks, and the cluster has settled", SLOW_POLL,
-                () -> startWhatIsDown() && isServing() && serving().isAlive()
-                        && MysqlDrbd.isInSync(serving()) && stack.isSettled() && isServing());
-    }
-
-    private boolean isServing() {
-        return writer.last().filter(Poller.Answer::ok).isPresent();
+                () -> startWhatIsDown() && database.isServingFromBothDisks() && stack.isSettled()
+                        && database.isServing());
     }
 
     /** How often MariaDB has logged these words, on both machines together. */
     long countInServerLogs(String words) throws IOException {
         long count = 0;
-        for (var machine : machines()) {
+        for (var machine : database.machines()) {
             count += Files.readAllLines(machine.seenFromHere(machine.disk().resolve(SERVER_LOG)),
                     StandardCharsets.ISO_8859_1).stream().filter(line -> line.contains(words)).count();
         }
@@ -183,7 +164,7 @@ final class DatabaseRig implements AutoCloseable {
     /** Keeps the logs. The lab stays open. */
     @Override
     public void close() throws IOException {
-        writer.close();
+        database.close();
         power.close();
         for (var node : lab.nodes()) {
             keepKernelLog(node);
