@@ -13,6 +13,7 @@ import org.quorate.model.text.EnumWords;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Progress;
+import org.quorate.status.Caveat;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
@@ -39,6 +40,8 @@ public final class StatusJson {
                 .putUnlessEmpty("notes", texts(remarks.notes()))
                 .putUnlessEmpty("disproved", texts(remarks.disproved()))
                 .putUnlessEmpty("endangered", texts(remarks.endangered()))
+                .putUnlessEmpty("caveats",
+                        list(remarks.caveats(), caveat -> Json.text(EnumWords.word(caveat))))
                 .putAll(TouchJson.json(status.touch()))
                 .put("nodes", list(status.nodes(), StatusJson::json))
                 .put("resources", list(status.resources(), ResourceLineJson::json))
@@ -52,7 +55,8 @@ public final class StatusJson {
                 in.whole("revision", 0), in.whole("index", 0), in.whole("configurationVersion", 0));
         var remarks = new ClusterStatus.Remarks(in.flag("maintenance", false),
                 in.list("unsafe", JsonAt::text), in.list("notes", JsonAt::text),
-                in.list("disproved", JsonAt::text), in.list("endangered", JsonAt::text));
+                in.list("disproved", JsonAt::text), in.list("endangered", JsonAt::text),
+                in.list("caveats", caveat -> caveat.word(Caveat.class)));
         return new ClusterStatus(source, quorum(part(in, "quorum"), in.maybe("dc").map(JsonAt::text)),
                 transition(in, part(in, "transition")), remarks, in.list("nodes", StatusJson::node),
                 in.list("resources", ResourceLineJson::resource), in.list("fencing", StatusJson::fencing),

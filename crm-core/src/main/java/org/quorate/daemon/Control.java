@@ -59,7 +59,6 @@ import org.quorate.state.Outcome;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.Voter;
 import org.quorate.state.work.Reason;
-import org.quorate.status.Assessment;
 import org.quorate.status.GuardianTiming;
 import org.quorate.status.Touch;
 
@@ -204,13 +203,15 @@ final class Control implements ClusterControl {
     }
 
     @Override
+    public boolean hasJustRestarted() {
+        return System.nanoTime() - rejoinsUntilNanos < 0;
+    }
+
+    @Override
     public List<String> notes() {
         var notes = new ArrayList<>(ClusterControl.super.notes());
         pauses.obstacle().flatMap(why -> PauseNote.of(state(), settings.node(), why)).ifPresent(notes::add);
         notes.addAll(alone.pair().notes());
-        if (System.nanoTime() - rejoinsUntilNanos < 0) {
-            notes.add(Assessment.RESTARTED);
-        }
         int links = places.atSetUp().getFirst().heartbeats().size();
         if (state().voters().all().stream().anyMatch(voter -> voter.heartbeats().size() != links)) {
             notes.add("this daemon does not use the changed links yet; type: crm cluster restart");

@@ -72,7 +72,7 @@ public record StatusSections(ClusterStatus status, Paint paint) {
 
     /** One line for a monitoring system, like {@code crm_mon -s}. */
     public String oneLine(Outlook outlook) {
-        var troubles = Assessment.faults(status, outlook);
+        var troubles = Assessment.of(status, outlook).faults();
         return Printable.line((troubles.isEmpty()
                 ? "CLUSTER OK: "
                 : "CLUSTER WARN: " + String.join("; ", troubles) + "; ")
@@ -86,7 +86,7 @@ public record StatusSections(ClusterStatus status, Paint paint) {
         var level = assessment.level() == Assessment.Level.DEGRADED ? "WARNING" : assessment.level().name();
         return Printable
                 .line("QUORATE " + level + " - "
-                        + (assessment.problems().isEmpty() ? "" : assessment.summary() + "; ") + counts())
+                        + (assessment.reasons().isEmpty() ? "" : assessment.summary() + "; ") + counts())
                 .replace('|', '/')
                 + " | nodes=" + status.votes() + ";;;0;" + status.nodes().size() + " resources="
                 + active(status.primitives()) + ";;;0;" + status.primitives().size();

@@ -57,7 +57,7 @@ public final class StatusView {
         if (assessment.level() == Assessment.Level.OK) {
             page.wrapped("", ("Healthy. " + oneMore).strip(),
                     oneMore.startsWith("The loss") ? Tone.WARNING : Tone.GOOD);
-        } else if (status.quorum().isQuorate() || Assessment.awaitsDaemon(status)) {
+        } else if (status.quorum().isQuorate() || status.awaitsDaemon()) {
             var tone = assessment.level() == Assessment.Level.CRITICAL ? Tone.BAD : Tone.WARNING;
             page.wrapped(assessment.level() + ": ", assessment.summary() + ". " + oneMore, tone);
         }

@@ -83,11 +83,11 @@ public record Alarms(Map<String, Instant> seen, Set<String> told, boolean hadQuo
 
     private static SortedMap<String, String> troubles(ClusterStatus status) {
         var troubles = new TreeMap<String, String>();
-        if (!status.quorum().isQuorate() && !Assessment.awaitsDaemon(status) && status
+        if (!status.quorum().isQuorate() && !status.awaitsDaemon() && status
                 .node(status.source().node())
                 .filter(self -> self.is(NodeStatus.Presence.LEAVING)).isEmpty()) {
             troubles.put(QUORUM,
-                    "quorum is lost; not heard: " + Assessment.offline(status).stream()
+                    "quorum is lost; not heard: " + status.offline().stream()
                             .filter(node -> !node.equals(status.source().node()))
                             .collect(Collectors.joining(" "))
                             + served(status) + "; see crm status");

@@ -1,11 +1,14 @@
 package org.quorate.status;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.state.Command;
 import org.quorate.state.Fencing;
+import org.quorate.state.NodeStatus;
 
 /**
  * The cluster as one node sees it.
@@ -14,6 +17,9 @@ import org.quorate.state.Fencing;
  */
 public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus transition, Remarks remarks,
         List<NodeLine> nodes, List<ResourceLine> resources, List<Fencing> fencings, Touch touch) {
+
+    /** A node has its lease this long after it asked to join. The request can be 4 s on its way. */
+    private static final Duration FIRST_LEASE = Duration.ofSeconds(5);
 
     /**
      * Who tells, and as of when.
@@ -30,11 +36,12 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
      * What holds for the whole cluster.
      *
      * @param unsafe the settings that void its guarantees
+     * @param notes sentences for the operator. Nothing is concluded from them
      * @param disproved the evidence against a fence device that it relies on, each with its remedy
      * @param endangered the resources that are unsafe although nobody has chosen that
      */
     public record Remarks(boolean isInMaintenance, List<String> unsafe,
-            List<String> notes, List<String> disproved, List<String> endangered) {}
+            List<String> notes, List<String> disproved, List<String> endangered, List<Caveat> caveats) {}
 
     public Optional<NodeLine> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();
@@ -59,6 +66,39 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
     /** How many nodes are members, and not known to be silent. */
     public long votes() {
         return nodes.stream().filter(NodeLine::isUp).count();
+    }
+
+    /** The voters that are not up. */
+    List<String> offline() {
+        return nodes.stream()
+                .filter(node -> !node.isUp()
+                        && (quorum.voterNames().contains(node.name()) || quorum.awaits(node.name())))
+                .map(NodeLine::name).toList();
+    }
+
+    boolean hasRestarted() {
+        return remarks.caveats().contains(Caveat.RESTARTED);
+    }
+
+    /** Whether the quorum lacks only a daemon that restarts as planned, or has just joined. */
+    public boolean awaitsDaemon() {
+        long expected = nodes.stream().filter(node -> isStarting(node) || node.isUp()).count();
+        return hasRestarted()
+                || (!quorum.isQuorate() && hasStartingDaemon() && expected >= quorum.majority());
+    }
+
+    /** Whether some daemon restarts as planned, or has just joined. Time alone ends that. */
+    public boolean hasStartingDaemon() {
+        return hasRestarted() || nodes.stream().anyMatch(this::isStarting);
+    }
+
+    private boolean isStarting(NodeLine node) {
+        return node.life().flatMap(NodeLine.Life::since)
+                .map(since -> Duration.between(since, source.at()).abs())
+                .filter(age -> node.is(NodeStatus.Presence.RESTARTING)
+                        ? age.compareTo(Command.NodeRestarting.WINDOW) < 0
+                        : node.isUp() && age.compareTo(FIRST_LEASE) < 0)
+                .isPresent();
     }
 
     public Optional<ResourceLine> resource(String id) {

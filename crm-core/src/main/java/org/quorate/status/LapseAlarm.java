@@ -22,7 +22,7 @@ public record LapseAlarm(Assessment.Level told) {
 
     /** An added link carries nothing until the daemons at both of its ends have restarted. */
     private boolean mayBeANewLink(ClusterStatus status) {
-        return told == Assessment.Level.OK && Assessment.hasStartingDaemon(status) && status.touch().lapses()
+        return told == Assessment.Level.OK && status.hasStartingDaemon() && status.touch().lapses()
                 .stream().allMatch(lapse -> lapse.kind() == Lapse.Kind.HEARTBEATS_FAIL);
     }
 

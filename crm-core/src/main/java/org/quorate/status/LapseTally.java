@@ -6,62 +6,97 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.quorate.membership.NodeName;
 
 /**
- * Counts the looks in a row that have shown each sign of a lapse. Neither a step of the clock nor a pause
- * of the daemon raises an alarm by itself, but the looks that it skips count as out of touch.
+ * Decides when a sign of trouble has lasted long enough to be a {@link Lapse}. The daemon takes a
+ * {@link Look} once a second, and this counts the looks. It counts them instead of measuring time, so that
+ * neither a step of the clock nor a pause of the daemon raises an alarm by itself.
  *
- * @param due the highest index that a member had applied at the last look but one
- * @param newest the same at the last look
- * @param held the last look at which a lapse kept results from the log, and the number of looks since
- * @param outOfTouch the looks in a row at which the node was out of touch in any way. One trouble can follow
- *     another before either has lasted
- * @param back the last such time that has ended
+ * <p>The plain case is one sign, such as "n2 is not heard". An election or the record of a lost node shows
+ * signs too, for fewer than {@link Look#PASSING_LOOKS} looks. So a sign is a lapse only after the number of
+ * looks in a row that it names.
+ *
+ * <p>The status may be out of date although no single sign has lasted. Then the lapse is
+ * {@link Lapse.Kind#CATCHES_UP}, which keeps the verdict from being OK. There are five such cases.
+ * <ol>
+ * <li>A lapse that kept results from the log has just ended. The nodes have yet to offer them again.
+ * <li>Troubles have followed each other without a break. For three looks there is no DC, and for the next
+ *     three n2 is not heard: neither sign lasts, but the node has been out of touch for six.
+ * <li>The node is just back from a long time out of touch. Its peers may not have told it their news yet.
+ * <li>A sign appears soon after such a return. It may be the same trouble, so the earlier looks count too.
+ * <li>A member is joining again, and has done things that the log does not know of.
+ * </ol>
+ *
+ * @param signs for each sign of the last look, by its key, the looks in a row that have shown it
+ * @param dueIndex the highest log index that a member had applied at the last look but one. A member that
+ *     lacks it now has had a whole interval to apply it
+ * @param newestIndex the same at the last look. It is due at the next
+ * @param sinceResultsHeld the looks since a lapse last kept results from the log
+ * @param outOfTouch the looks in a row at which the node was out of touch in any way
+ * @param lastReturn the end of the last time out of touch
  * @param lookedAt the time of the last look
  */
-public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen held, Seen outOfTouch,
-        Return back, Instant lookedAt) {
+public record LapseTally(Map<String, Streak> signs, long dueIndex, long newestIndex, Streak sinceResultsHeld,
+        Streak outOfTouch, Return lastReturn, Instant lookedAt) {
 
     /** A node offers its results again within 5 s. */
-    private static final int CATCHING_UP_LOOKS = 7;
+    private static final int LOOKS_TO_OFFER_RESULTS = 7;
+    /** Peers tell their news once they are in touch themselves, and a lag shows only between two looks. */
+    private static final int LOOKS_TO_HEAR_NEWS = 2;
+    private static final long NO_INDEX = -1;
 
-    /** One sign. */
-    public record Seen(long looks, Instant since) {
+    /** A number of looks in a row, and the time when they began. */
+    public record Streak(long looks, Instant since) {
 
-        Seen again() {
-            return new Seen(looks + 1, since);
+        static Streak beginningAt(Instant at) {
+            return new Streak(0, at);
+        }
+
+        Streak plus(long more) {
+            return new Streak(looks + more, since);
         }
     }
 
     /**
-     * A return into touch. Some signs take seconds to show, so one that follows soon may be the same trouble.
+     * The moment at which the node came back into touch.
      *
-     * @param away for how many looks the node had been out of touch
-     * @param ago the looks since then
-     * @param isFromLongTrouble whether the trouble was seen, has lasted, and was not the daemon's own start
+     * @param looksAway for how many looks it had been out of touch
+     * @param looksAgo the looks since then
+     * @param isFromLongTrouble whether looks had shown a trouble, and it was more than a passing one. The
+     *     daemon's own start is no trouble
      */
-    public record Return(long away, long ago, boolean isFromLongTrouble) {
+    public record Return(long looksAway, long looksAgo, boolean isFromLongTrouble) {
+
+        /** The daemon has not been in touch since it started. */
+        static final Return NEVER = new Return(0, 0, false);
+
+        boolean hasHappened() {
+            return looksAway > 0;
+        }
 
         Return aLookLater() {
-            return new Return(away, ago + 1, isFromLongTrouble);
+            return new Return(looksAway, looksAgo + 1, isFromLongTrouble);
         }
 
-        /**
-         * Much can have happened in a long trouble. The peers tell of it only after they are back in touch
-         * themselves, and a lag shows only from one look to the next.
-         */
         boolean awaitsNews() {
-            return isFromLongTrouble && ago < 2;
+            return isFromLongTrouble && looksAgo < LOOKS_TO_HEAR_NEWS;
         }
 
         /**
-         * For how many looks there has been trouble, if a sign has shown in that many. What a sign needs
-         * beyond the passing looks is the age of its news, and no earlier trouble makes up for that.
+         * The looks of the trouble before this return that count for a later sign. They count if the sign
+         * began within the passing looks after the return.
+         *
+         * <p>They can stand in for the passing looks only. A sign such as a lag asks for more looks than
+         * those, because a peer reports its index only once in a heartbeat period. Until that period is over
+         * the report may simply be old, however long the earlier trouble was.
          */
-        long withSignOf(long looks) {
-            return ago - looks < Look.PASSING_LOOKS ? Math.min(away, Look.PASSING_LOOKS) + looks : looks;
+        long creditFor(Streak sign) {
+            long looksBetween = looksAgo - sign.looks();
+            return looksBetween < Look.PASSING_LOOKS ? Math.min(looksAway, Look.PASSING_LOOKS) : 0;
         }
     }
 
@@ -70,33 +105,40 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
      * otherwise.
      */
     public static LapseTally startedAt(Instant now) {
-        return new LapseTally(Map.of(), -1, -1, new Seen(CATCHING_UP_LOOKS, now),
-                new Seen(Look.PASSING_LOOKS, now), new Return(0, 0, false), now);
+        return new LapseTally(Map.of(), NO_INDEX, NO_INDEX, new Streak(LOOKS_TO_OFFER_RESULTS, now),
+                new Streak(Look.PASSING_LOOKS, now), Return.NEVER, now);
     }
 
-    /** To be called once in {@link Look#INTERVAL}. */
+    /** Counts a look. To be called once in {@link Look#INTERVAL}. */
     public LapseTally after(Look look) {
-        var now = new Seen(0, look.at());
-        var next = new TreeMap<String, Seen>();
-        for (var sign : look.signs(newest)) {
-            next.put(sign.key(), seen.getOrDefault(sign.key(), now).again());
+        var fresh = Streak.beginningAt(look.at());
+        var counted = new TreeMap<String, Streak>();
+        for (var sign : look.signs(newestIndex)) {
+            counted.put(sign.key(), signs.getOrDefault(sign.key(), fresh).plus(1));
         }
-        var before = outOfTouchUntil(look);
-        var out = look.isInTouch(newest) ? now : (before.looks() == 0 ? now : before).again();
-        var returned = lastReturn(look, newest).aLookLater();
-        var tally = new LapseTally(next, newest, look.newest(), held.again(), out, returned, look.at());
-        return new Touch(tally.lapses(look), look.reach().links()).holdsResultsBack()
-                ? new LapseTally(next, newest, look.newest(), now, out, returned, look.at())
-                : tally;
+        var awaySoFar = outOfTouchBefore(look);
+        var away = look.isInTouch(newestIndex) ? fresh : (awaySoFar.looks() == 0 ? fresh : awaySoFar).plus(1);
+        var next = new LapseTally(counted, newestIndex, look.newest(), sinceResultsHeld.plus(1), away,
+                returnAsOf(look, newestIndex).aLookLater(), look.at());
+        boolean holdsResults = new Touch(next.lapses(look), look.reach().links()).holdsResultsBack();
+        return holdsResults ? next.withResultsHeld() : next;
     }
 
-    /** The signs that have lasted, and that this look still shows. The worst comes first. */
+    private LapseTally withResultsHeld() {
+        return new LapseTally(signs, dueIndex, newestIndex, Streak.beginningAt(lookedAt), outOfTouch,
+                lastReturn, lookedAt);
+    }
+
+    /**
+     * The lapses now, the worst first. The look need not be a counted one: the status takes one whenever it
+     * is asked for, so that a lapse ends as soon as its sign does.
+     */
     public List<Lapse> lapses(Look look) {
         var lapses = new ArrayList<Lapse>();
-        for (var sign : shown(look)) {
-            var known = seen.get(sign.key());
-            if (known != null && known.looks() >= sign.looks()) {
-                lapses.add(new Lapse(sign.kind(), sign.node().value(), sign.text(), known.since()));
+        for (var sign : signsStillShown(look)) {
+            var streak = streakOf(sign);
+            if (streak.looks() >= sign.looks()) {
+                lapses.add(new Lapse(sign.kind(), sign.node().value(), sign.text(), streak.since()));
             }
         }
         if (lapses.isEmpty() && look.isQuorate()) {
@@ -105,52 +147,58 @@ public record LapseTally(Map<String, Seen> seen, long due, long newest, Seen hel
         return lapses.stream().distinct().sorted(Comparator.comparing(Lapse::kind)).toList();
     }
 
-    /** Why the state proves nothing yet, although no lapse has lasted. */
+    /** The five cases, in their order. */
     private Optional<Lapse> catchingUp(Look look) {
-        var self = look.self().value();
-        if (held.looks() < CATCHING_UP_LOOKS) {
-            return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, self,
-                    "the log works again, and may still lack results", held.since()));
+        var self = look.self();
+        if (sinceResultsHeld.looks() < LOOKS_TO_OFFER_RESULTS) {
+            return catchesUp(self, "the log works again, and may still lack results", sinceResultsHeld);
         }
-        return troubledSince(look)
-                .map(since -> new Lapse(Lapse.Kind.CATCHES_UP, self,
-                        "node " + self + " is not in touch with the cluster yet", since))
-                .or(() -> look.rejoining().map(node -> new Lapse(Lapse.Kind.CATCHES_UP, node.value(),
-                        "node " + node + " is joining again", outOfTouch.since())));
-    }
-
-    /** Present if troubles that have followed each other have lasted together. */
-    private Optional<Instant> troubledSince(Look look) {
-        if ((outOfTouchUntil(look).looks() >= Look.PASSING_LOOKS && !look.isInTouch(due))
-                || lastReturn(look, due).awaitsNews()) {
-            return Optional.of(outOfTouch.since());
+        var notInTouch = "node " + self + " is not in touch with the cluster yet";
+        var returned = returnAsOf(look, dueIndex);
+        boolean hasUnbrokenTrouble = outOfTouchBefore(look).looks() >= Look.PASSING_LOOKS
+                && !look.isInTouch(dueIndex);
+        if (hasUnbrokenTrouble || returned.awaitsNews()) {
+            return catchesUp(self, notInTouch, outOfTouch);
         }
-        for (var sign : shown(look)) {
-            var known = seen.get(sign.key());
-            if (known != null && !sign.isOfALink()
-                    && lastReturn(look, due).withSignOf(known.looks()) >= sign.looks()) {
-                return Optional.of(known.since());
+        for (var sign : signsStillShown(look)) {
+            var streak = streakOf(sign);
+            if (!sign.isOfALink() && streak.looks() + returned.creditFor(streak) >= sign.looks()) {
+                return catchesUp(self, notInTouch, streak);
             }
         }
-        return Optional.empty();
+        return look.rejoining()
+                .flatMap(node -> catchesUp(node, "node " + node + " is joining again", outOfTouch));
     }
 
-    /** The status is also asked for between two counted looks, so the return may not be counted yet. */
-    private Return lastReturn(Look look, long dueIndex) {
-        long away = outOfTouchUntil(look).looks();
-        boolean hasBeenInTouch = back.away() > 0;
-        return away > 0 && look.isInTouch(dueIndex)
-                ? new Return(away, 0, hasBeenInTouch && outOfTouch.looks() > 0 && away >= Look.PASSING_LOOKS)
-                : back;
+    private static Optional<Lapse> catchesUp(NodeName node, String text, Streak streak) {
+        return Optional.of(new Lapse(Lapse.Kind.CATCHES_UP, node.value(), text, streak.since()));
     }
 
-    /** A daemon that has stood still cannot know what the looks that it has missed would have shown. */
-    private Seen outOfTouchUntil(Look look) {
+    /** The last return, which is this very look if it is the first in touch. */
+    private Return returnAsOf(Look look, long due) {
+        long looksAway = outOfTouchBefore(look).looks();
+        if (looksAway == 0 || !look.isInTouch(due)) {
+            return lastReturn;
+        }
+        boolean wasSeen = outOfTouch.looks() > 0;
+        return new Return(looksAway, 0,
+                lastReturn.hasHappened() && wasSeen && looksAway >= Look.PASSING_LOOKS);
+    }
+
+    /** A daemon that has stood still cannot know what it would have seen, so missed looks count as bad. */
+    private Streak outOfTouchBefore(Look look) {
         long missed = Math.max(0, Duration.between(lookedAt, look.at()).dividedBy(Look.INTERVAL) - 1);
-        return new Seen(outOfTouch.looks() + missed, outOfTouch.since());
+        return outOfTouch.plus(missed);
     }
 
-    private List<Look.Sign> shown(Look look) {
-        return seen.isEmpty() ? List.of() : look.signs(due);
+    /** The signs of this look that the last counted look has shown too. */
+    private List<Look.Sign> signsStillShown(Look look) {
+        return signs.isEmpty()
+                ? List.of()
+                : look.signs(dueIndex).stream().filter(sign -> signs.containsKey(sign.key())).toList();
+    }
+
+    private Streak streakOf(Look.Sign sign) {
+        return Objects.requireNonNull(signs.get(sign.key()));
     }
 }

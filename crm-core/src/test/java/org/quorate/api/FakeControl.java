@@ -74,7 +74,6 @@ public final class FakeControl implements ClusterControl {
     /** An agent that is not listed, and whose parameters can hold secrets. */
     private static final AgentName LOGIN = AgentName.ocf("quorate", "Login");
 
-    private final List<String> notes = new ArrayList<>();
     private final List<CompletableFuture<Long>> waiting = new ArrayList<>();
     private ClusterState state = ClusterState.EMPTY;
     /** The states that this node still has to pass through, oldest first. */
@@ -364,12 +363,10 @@ public final class FakeControl implements ClusterControl {
         return CompletableFuture.failedFuture(new IllegalStateException("there is no connection"));
     }
 
-    void note(String note) {
-        notes.add(note);
-    }
+    public boolean hasJustRestarted;
 
     @Override
-    public List<String> notes() {
-        return Stream.concat(ClusterControl.super.notes().stream(), notes.stream()).toList();
+    public boolean hasJustRestarted() {
+        return hasJustRestarted;
     }
 }

@@ -37,7 +37,6 @@ import org.quorate.status.ClusterStatus;
 import org.quorate.status.LapseAlarm;
 import org.quorate.status.LapseTally;
 import org.quorate.status.Look;
-import org.quorate.status.Outlook;
 import org.quorate.status.Touch;
 
 /** What n1 says when its heartbeats and connections know more than its log. */
@@ -107,13 +106,14 @@ class LapsesTest {
         hasDc = false;
         assertThat(after(3).level()).isEqualTo(Level.OK);
 
-        assertThat(after(1)).isEqualTo(new Assessment(Level.CRITICAL, List.of("node n1 knows no DC")));
+        assertThat(after(1)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.CRITICAL, List.of("node n1 knows no DC"));
         assertThat(status().transition().isSettled()).isFalse();
-        assertThat(Assessment.faults(status(), Outlook.NONE)).singleElement().asString().contains("TCP port");
+        assertThat(Assessment.of(status()).faults()).singleElement().asString().contains("TCP port");
 
         hasDc = true;
-        assertThat(after(6)).isEqualTo(
-                new Assessment(Level.DEGRADED, List.of("the log works again, and may still lack results")));
+        assertThat(after(6)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("the log works again, and may still lack results"));
         assertThat(after(1).level()).isEqualTo(Level.OK);
         after(5);
         assertThat(alerts).containsExactly("2 node n1 knows no DC; see crm status", "0 healthy again");
@@ -124,7 +124,7 @@ class LapsesTest {
         heard.clear();
         tally = LapseTally.startedAt(now);
 
-        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         heard.put(N2, Duration.ZERO);
         assertThat(after(0).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
@@ -137,7 +137,7 @@ class LapsesTest {
         applied.put(N1, 8L);
         tally = LapseTally.startedAt(now);
 
-        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         applied.put(N2, 8L);
         assertThat(after(0).level()).isEqualTo(Level.OK);
     }
@@ -147,7 +147,7 @@ class LapsesTest {
         hasDc = false;
         blackout(8);
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(3).level()).isEqualTo(Level.DEGRADED);
         hasDc = true;
         assertThat(after(2).level()).isEqualTo(Level.OK);
@@ -160,10 +160,10 @@ class LapsesTest {
         applied.put(N1, 8L);
 
         for (int look = 0; look < 3; look++) {
-            assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+            assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         }
         assertThat(after(2).level()).isEqualTo(Level.DEGRADED);
-        assertThat(after(1).problems()).containsExactly("node n2 lags behind the log");
+        assertThat(after(1).reasons()).containsExactly("node n2 lags behind the log");
     }
 
     /** A peer that has stopped its services meanwhile says so only once it has heard a majority. */
@@ -171,8 +171,8 @@ class LapsesTest {
     void aLongTroubleIsOverOnlyAfterAWholeLookInTouch() {
         blackout(4);
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
-        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(1).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
     }
@@ -189,7 +189,7 @@ class LapsesTest {
         blackout(3);
         now = now.plusSeconds(3);
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(after(2).level()).isEqualTo(Level.OK);
     }
 
@@ -202,7 +202,7 @@ class LapsesTest {
 
         hasDc = true;
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
     }
 
     @Test
@@ -214,7 +214,7 @@ class LapsesTest {
 
         heard.put(N2, Duration.ofSeconds(1));
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(alerts).isEmpty();
     }
 
@@ -225,7 +225,7 @@ class LapsesTest {
         control.logWaited = Duration.ofSeconds(2);
 
         assertThat(after(1).level()).isEqualTo(Level.OK);
-        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         assertThat(alerts).isEmpty();
     }
 
@@ -246,18 +246,19 @@ class LapsesTest {
 
         incarnations.put(N2, new Incarnation(known.value() + 1));
 
-        assertThat(after(0)).isEqualTo(new Assessment(Level.DEGRADED, List.of("node n2 is joining again")));
+        assertThat(after(0)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("node n2 is joining again"));
     }
 
     @Test
     void aMemberWhoseNewDaemonCannotJoinIsNotHealthyAlsoWhileOnlyOthersHearIt() {
         incarnations.put(N2, Incarnation.NONE);
-        assertThat(after(1).problems()).containsExactly("node n2 is joining again");
+        assertThat(after(1).reasons()).containsExactly("node n2 is joining again");
 
         heard.putAll(Map.of(N2, Duration.ofSeconds(9), N3, Duration.ZERO));
         hears.put(N3, List.of(N1, N2));
 
-        assertThat(after(1).problems()).containsExactly("node n2 is joining again");
+        assertThat(after(1).reasons()).containsExactly("node n2 is joining again");
         assertThat(alerts).isEmpty();
     }
 
@@ -268,7 +269,8 @@ class LapsesTest {
         hasDc = true;
         control.logWaited = Duration.ofSeconds(2);
 
-        assertThat(after(2)).isEqualTo(new Assessment(Level.CRITICAL, List.of("the log stands still on n1")));
+        assertThat(after(2)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.CRITICAL, List.of("the log stands still on n1"));
     }
 
     @Test
@@ -286,7 +288,8 @@ class LapsesTest {
     void anUnheardMemberIsNotShownOnlineAndIsCriticalIfItServes() {
         heard.put(N2, Duration.ofSeconds(9));
         link(Passage.FAILS, Passage.UNKNOWN);
-        assertThat(after(4)).isEqualTo(new Assessment(Level.DEGRADED, List.of("node n2 is not heard")));
+        assertThat(after(4)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("node n2 is not heard"));
 
         control.runs("web", N2, new Activity.Active(Role.STARTED));
 
@@ -302,8 +305,8 @@ class LapsesTest {
         hears.put(N3, List.of(N1, N2));
         link(Passage.FAILS, Passage.UNKNOWN);
 
-        assertThat(after(4)).isEqualTo(
-                new Assessment(Level.DEGRADED, List.of("link 0 from n1 to n2 (10.0.0.2:7481) has failed")));
+        assertThat(after(4)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("link 0 from n1 to n2 (10.0.0.2:7481) has failed"));
     }
 
     @Test
@@ -313,8 +316,8 @@ class LapsesTest {
 
         hasDc = false;
 
-        assertThat(after(0).problems()).containsExactly("node n1 is not in touch with the cluster yet");
-        assertThat(after(1).problems()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(0).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
+        assertThat(after(1).reasons()).containsExactly("node n1 is not in touch with the cluster yet");
         hasDc = true;
         assertThat(after(2).level()).isEqualTo(Level.OK);
         assertThat(alerts).isEmpty();
@@ -338,7 +341,7 @@ class LapsesTest {
         link(Passage.PASSES, Passage.FAILS);
         link(Passage.PASSES, Passage.UNKNOWN);
 
-        assertThat(after(9).problems()).containsExactly("link 0 from n1 to n2 (10.0.0.2:7481) has failed",
+        assertThat(after(9).reasons()).containsExactly("link 0 from n1 to n2 (10.0.0.2:7481) has failed",
                 "link 1 from n1 to n2 (10.0.1.2) carries heartbeats but not the log");
         assertThat(alerts).singleElement().asString().startsWith("1 link ");
         assertThat(status().touch().mayAskOthers()).isTrue();
@@ -350,7 +353,7 @@ class LapsesTest {
         heard.put(N2, Duration.ofMillis(400));
         link(Passage.PASSES, Passage.FAILS);
 
-        assertThat(after(1).problems()).containsExactly("link 0 from n1 to n2 (10.0.0.2:7481) has failed");
+        assertThat(after(1).reasons()).containsExactly("link 0 from n1 to n2 (10.0.0.2:7481) has failed");
     }
 
     @Test
@@ -360,7 +363,7 @@ class LapsesTest {
             assertThat(after(1).level()).isEqualTo(Level.OK);
         }
 
-        assertThat(after(5).problems()).containsExactly("node n2 lags behind the log");
+        assertThat(after(5).reasons()).containsExactly("node n2 lags behind the log");
     }
 
     @Test

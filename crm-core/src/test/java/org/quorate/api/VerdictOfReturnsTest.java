@@ -38,8 +38,8 @@ class VerdictOfReturnsTest {
         control.loseQuorum();
 
         assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(59))))
-                .isEqualTo(new Assessment(Level.DEGRADED,
-                        List.of("no quorum while a daemon starts", "node n2 restarts its daemon")));
+                .extracting(Assessment::level, Assessment::reasons).containsExactly(Level.DEGRADED,
+                        List.of("no quorum while a daemon starts", "node n2 restarts its daemon"));
         assertThat(Assessment.of(StatusMaking.of(control, Instant.EPOCH.plusSeconds(60))).level())
                 .isEqualTo(Level.CRITICAL);
     }
@@ -49,15 +49,15 @@ class VerdictOfReturnsTest {
         control.loseQuorum();
         assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.CRITICAL);
 
-        control.note(Assessment.RESTARTED);
+        control.hasJustRestarted = true;
 
         assertThat(Assessment.of(status()).level()).isEqualTo(Assessment.Level.DEGRADED);
-        assertThat(Assessment.awaitsDaemon(status())).isTrue();
+        assertThat(status().awaitsDaemon()).isTrue();
     }
 
     @Test
     void theQuorumThatTheStatusShowsEndsTheNoteOfARestart() {
-        control.note(Assessment.RESTARTED);
+        control.hasJustRestarted = true;
 
         assertThat(Assessment.of(status()).level()).isEqualTo(Level.OK);
     }
@@ -71,7 +71,7 @@ class VerdictOfReturnsTest {
         story.adopt(Story.fresh(Story.probe("n2", 2, "vip")));
         control.change(_ -> story.state());
 
-        assertThat(Assessment.of(status()).problems()).containsExactly("vip is being probed");
+        assertThat(Assessment.of(status()).reasons()).containsExactly("vip is being probed");
     }
 
     @ParameterizedTest
@@ -92,11 +92,11 @@ class VerdictOfReturnsTest {
         story.crm("primitive disk ocf:quorate:Stateful", "clone disks disk meta promotable=true clone-max=1")
                 .ran(Story.probe("n2", 1, "disk"), 7).ran(Story.probe("n1", 1, "disk"), 7)
                 .ran(Story.start("n1", 1, "disk"), 0).ran(Story.promote("n1", 1, "disk"), 0);
-        assertThat(verdictOn(story).problems()).noneMatch(problem -> problem.contains("demoted"));
+        assertThat(verdictOn(story).reasons()).noneMatch(problem -> problem.contains("demoted"));
 
         story.adopt(Story.fresh(Story.demote("n1", 1, "disk")));
 
-        assertThat(verdictOn(story).problems()).contains("disk is being demoted on n1");
+        assertThat(verdictOn(story).reasons()).contains("disk is being demoted on n1");
     }
 
     @Test
@@ -110,7 +110,7 @@ class VerdictOfReturnsTest {
         story.set("n1", "master-disk", "10");
         control.now = Optional.of(Story.NOON);
 
-        assertThat(verdictOn(story).problems()).containsExactly("disk is degraded");
+        assertThat(verdictOn(story).reasons()).containsExactly("disk is degraded");
     }
 
     @Test
@@ -118,7 +118,8 @@ class VerdictOfReturnsTest {
         var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
                 .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 190);
 
-        assertThat(verdictOn(story)).isEqualTo(new Assessment(Level.DEGRADED, List.of("db is degraded")));
+        assertThat(verdictOn(story)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("db is degraded"));
     }
 
     private Assessment verdictOn(Story story) {
@@ -131,15 +132,16 @@ class VerdictOfReturnsTest {
     void whatAProbeHasFoundIsNotHealthyUntilItsMonitorHasRun() {
         var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
 
-        assertThat(verdictOn(story)).isEqualTo(new Assessment(Level.DEGRADED, List.of("db is degraded")));
+        assertThat(verdictOn(story)).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.DEGRADED, List.of("db is degraded"));
 
         story.adopt(Story.fresh(Story.monitor("n1", 1, "db")));
         assertThat(verdictOn(story).level()).isEqualTo(Level.DEGRADED);
         story.ended(1, 0);
         control.change(_ -> story.state());
-        assertThat(Assessment.of(status()).problems()).as("with a decision from before").isEmpty();
+        assertThat(Assessment.of(status()).reasons()).as("with a decision from before").isEmpty();
         story.crm("primitive db ocf:quorate:Dummy op monitor interval=10s op monitor interval=20s");
-        assertThat(verdictOn(story).problems()).as("beside a monitor that runs").isEmpty();
+        assertThat(verdictOn(story).reasons()).as("beside a monitor that runs").isEmpty();
     }
 
     @ParameterizedTest
@@ -172,7 +174,7 @@ class VerdictOfReturnsTest {
                 "clone cache server meta promotable=true");
         control.change(_ -> story.state());
 
-        assertThat(Assessment.of(status()).problems()).contains("cache is unsafe");
+        assertThat(Assessment.of(status()).reasons()).contains("cache is unsafe");
         assertThat(status().remarks().unsafe()).anyMatch(line -> line.contains("ocf:quorate:Redis"));
     }
 }

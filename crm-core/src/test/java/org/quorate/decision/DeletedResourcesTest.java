@@ -126,7 +126,7 @@ class DeletedResourcesTest {
         assertThat(status.primitives()).singleElement()
                 .satisfies(line -> assertThat(line.troubles().blocked())
                         .singleElement().asString().contains("POSSIBLE_OWNER", "node=n1"));
-        assertThat(Assessment.of(status).problems()).contains("disk is deleted, but may still run");
+        assertThat(Assessment.of(status).reasons()).contains("disk is deleted, but may still run");
 
         live.apply(Story.joined("n1", 2, Story.UPGRADED));
         assertThat(onFirstNode(DeletedResourcesTest::asPromoted)).containsExactly("monitor disk",

@@ -138,7 +138,7 @@ class LinksIT {
 
     private void awaitProblem(LabNode node, String words) {
         test.await(node.name() + " says: " + words, ClusterUnderTest.RECOVERY,
-                () -> status(node).stream().flatMap(status -> Assessment.of(status).problems().stream())
+                () -> status(node).stream().flatMap(status -> Assessment.of(status).reasons().stream())
                         .anyMatch(problem -> problem.contains(words)));
     }
 

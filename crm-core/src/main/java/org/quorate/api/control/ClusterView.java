@@ -53,6 +53,11 @@ public interface ClusterView {
         return List.of();
     }
 
+    /** Whether this daemon follows a planned restart, and may not have heard its peers yet. */
+    default boolean hasJustRestarted() {
+        return false;
+    }
+
     /** Further status notes about this node, one sentence each. */
     List<String> notes();
 

@@ -51,7 +51,7 @@ final class OutlookCalls {
         var fields = Reply.fields().put("user", call.caller().user())
                 .put("right", EnumWords.word(call.caller().rights().right()))
                 .put("level", EnumWords.word(assessment.level()))
-                .put("problems", Json.texts(assessment.problems()))
+                .put("problems", Json.texts(assessment.reasons()))
                 .putAll(OutlookJson.json(outlook));
         return Reply.ok(fields);
     }

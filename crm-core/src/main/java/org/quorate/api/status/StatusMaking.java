@@ -28,7 +28,7 @@ import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
-import org.quorate.status.Assessment;
+import org.quorate.status.Caveat;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.Look;
 import org.quorate.status.NodeLine;
@@ -41,11 +41,13 @@ public final class StatusMaking {
     private final ClusterSnapshot snapshot;
     private final ClusterView control;
     private final ResourceStatusLines resources;
+    private final boolean hasRestarted;
 
     private StatusMaking(ClusterSnapshot snapshot, ClusterView control) {
         this.snapshot = snapshot;
         this.control = control;
         resources = new ResourceStatusLines(snapshot, control);
+        hasRestarted = control.hasJustRestarted() && !snapshot.view().quorum().isQuorate();
     }
 
     public static Reply reply(ClusterView control, Instant now) {
@@ -66,7 +68,7 @@ public final class StatusMaking {
         var remarks = new ClusterStatus.Remarks(OptionCatalog.isOn(state.configuration(), "maintenance-mode"),
                 Stream.concat(unsafe().stream(), dangers.stream().map(Danger::text)).toList(), notes(),
                 DeviceTrust.refutations(state, snapshot.at()),
-                dangers.stream().map(danger -> danger.resource().value()).distinct().toList());
+                dangers.stream().map(danger -> danger.resource().value()).distinct().toList(), caveats());
         return new ClusterStatus(source, quorum(), transition(), remarks,
                 snapshot.nodes().entrySet().stream().map(node -> node(node.getKey(), node.getValue()))
                         .toList(),
@@ -142,12 +144,21 @@ public final class StatusMaking {
                         : NodeLine.Sight.HEARD;
     }
 
+    private List<Caveat> caveats() {
+        var caveats = new ArrayList<Caveat>();
+        if (hasRestarted) {
+            caveats.add(Caveat.RESTARTED);
+        }
+        snapshot.view().heard().logFault().ifPresent(_ -> caveats.add(Caveat.LOG_UNWRITABLE));
+        return caveats;
+    }
+
     private List<String> notes() {
         var notes = new ArrayList<String>();
         snapshot.decision().notes().forEach(note -> notes.add(control.words(note)));
         notes.addAll(control.notes());
-        if (snapshot.view().quorum().isQuorate()) {
-            notes.remove(Assessment.RESTARTED);
+        if (hasRestarted) {
+            notes.add(Caveat.RESTARTED.text());
         }
         notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
@@ -161,7 +172,7 @@ public final class StatusMaking {
     private Optional<String> logTrouble() {
         var heard = snapshot.view().heard();
         if (heard.logFault().isPresent()) {
-            return Optional.of(Assessment.UNWRITABLE_LOG + ", so this status may be out of date: "
+            return Optional.of(Caveat.LOG_UNWRITABLE.text() + ", so this status may be out of date: "
                     + heard.logFault().get() + ". It keeps its resources, unless the others go on without it "
                     + "for 2 minutes, and recovers by itself once that is mended");
         }

@@ -18,7 +18,6 @@ import org.quorate.model.Alert;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.status.Alarms;
-import org.quorate.status.Assessment;
 import org.quorate.status.LapseAlarm;
 
 /** Sends the alerts of one daemon: for log entries, and for what it sees in the status. Thread-safe. */
@@ -123,7 +122,7 @@ public final class Alerts implements AutoCloseable {
                     var status = StatusMaking.of(control, Instant.now());
                     lapses.event(status).ifPresent(event -> tell(control.state(), event));
                     lapses = lapses.after(status);
-                    awaitsDaemon = Assessment.hasStartingDaemon(status);
+                    awaitsDaemon = status.hasStartingDaemon();
                     var step = alarms.step(status, steady);
                     alarms = step.alarms();
                     step.events().forEach(event -> tell(control.state(), event));

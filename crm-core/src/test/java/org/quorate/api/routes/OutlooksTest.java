@@ -58,8 +58,8 @@ class OutlooksTest {
         serve("blog", "kill");
         settle();
 
-        assertThat(verdict()).isEqualTo(
-                new Assessment(Assessment.Level.DEGRADED, List.of("the loss of n1 would stop site")));
+        assertThat(verdict()).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Assessment.Level.DEGRADED, List.of("the loss of n1 would stop site"));
     }
 
     @Test
@@ -69,7 +69,7 @@ class OutlooksTest {
         prefer("site", "n3", Score.MINUS_INFINITY);
         settle();
 
-        assertThat(verdict().problems()).isEmpty();
+        assertThat(verdict().reasons()).isEmpty();
     }
 
     @ParameterizedTest
@@ -90,7 +90,7 @@ class OutlooksTest {
         IntStream.range(10, 70).forEach(number -> serve("s" + number, "fence"));
         settle();
 
-        await().untilAsserted(() -> assertThat(verdict().problems())
+        await().untilAsserted(() -> assertThat(verdict().reasons())
                 .containsExactly("the loss of n1 would stop s10 and 59 more"));
     }
 

@@ -78,7 +78,7 @@ class QueryCallsTest extends RoutesFixture {
 
         assertThat(status.transition().isSettled()).isFalse();
         assertThat(status.remarks().notes()).singleElement().asString().contains("No space left on device");
-        assertThat(Assessment.of(status).problems()).contains(Assessment.UNWRITABLE_LOG);
+        assertThat(Assessment.of(status).reasons()).contains("this node cannot write its log");
     }
 
     @Test

@@ -61,7 +61,8 @@ final class ClusterHealth {
         if (outlook.equals(Outlook.LATE)) {
             unchecked.add("failovers");
         }
-        problems.addAll(Assessment.faults(status, outlook));
+        var verdict = Assessment.of(status, outlook);
+        problems.addAll(verdict.faults());
         warnings.addAll(risks(status));
         take("machines", session.api().tryGet("/v1/cluster/machines", timeLeft()));
         var verified = session.api().tryAsk("/v1/verify",
@@ -71,7 +72,7 @@ final class ClusterHealth {
             session.api().accept(verified);
         }
         take("configuration", verified);
-        report(Assessment.of(status, outlook), fenceProofs(status), arguments);
+        report(verdict, fenceProofs(status), arguments);
         if (!problems.isEmpty()) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
         }
