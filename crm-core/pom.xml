@@ -11,7 +11,7 @@
   <dependencies>
     <dependency><groupId>org.quorate</groupId><artifactId>crm-membership</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Pacemaker saves scheduler inputs compressed with bzip2. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
     <!-- A log entry changes only a few of thousands of resources, so successive states share the rest. -->

@@ -111,7 +111,7 @@ public final class ConfigurationJson {
         };
     }
 
-    public static Json problems(List<Problem> problems) {
+    static Json problems(List<Problem> problems) {
         return list(problems,
                 problem -> object().put("path", problem.path()).put("message", problem.message()).done());
     }
@@ -202,7 +202,7 @@ public final class ConfigurationJson {
                         () -> in.field("section").wrong("should be properties, rscDefaults or opDefaults"));
     }
 
-    public static List<Problem> readProblems(JsonAt in) {
+    static List<Problem> readProblems(JsonAt in) {
         return in.items().stream().map(item -> new Problem(item.text("path", ""), item.text("message")))
                 .toList();
     }

@@ -1,15 +1,18 @@
 package org.quorate.codec;
 
-import java.util.TreeSet;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.codec.HistoryReplies.PastEvents;
+import org.quorate.codec.HistoryReplies.PastIncident;
+import org.quorate.codec.HistoryReplies.PastIncidents;
 import org.quorate.history.EventFilter;
 import org.quorate.history.EventSource;
 import org.quorate.history.HistoryEvent;
@@ -26,7 +29,7 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
     private static final int MOST_EVENTS = 20_000;
     private static final int MOST_INCIDENTS = 1000;
 
-    public Json.Obj events() {
+    public PastEvents events() {
         var filter = new EventFilter(time("since", Instant.MIN), time("until", Instant.MAX),
                 Set.copyOf(all("resource")), Set.copyOf(all("node")), kinds(), number("transition"));
         var newest = new ArrayDeque<HistoryEvent>();
@@ -40,8 +43,7 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
                 omitted.incrementAndGet();
             }
         });
-        return Json.object().put("omitted", omitted.get())
-                .put("events", Json.list(newest, HistoryJson::json)).done();
+        return new PastEvents(omitted.get(), List.copyOf(newest));
     }
 
     private Set<Kind> kinds() {
@@ -58,23 +60,23 @@ public record EventQuery(EventSource source, Map<String, List<String>> query) {
      * The summaries of the incidents in a time range, or one complete incident if the query has
      * {@code number}.
      */
-    public Json.Obj incidents() {
+    public PastIncidents incidents() {
         var since = time("since", Instant.MIN);
         var until = time("until", Instant.MAX);
         long number = incidentNumber(number("number"));
-        var newest = new TreeMap<Long, Json>();
+        var newest = new TreeMap<Long, PastIncident>();
         Incidents.read(source, incident -> {
             var at = incident.cause().at();
             if (incident.number() == number) {
-                newest.put(incident.number(), HistoryJson.page(incident).done());
+                newest.put(incident.number(), PastIncident.whole(incident));
             } else if (number == 0 && !at.isBefore(since) && !at.isAfter(until)) {
-                newest.put(incident.number(), HistoryJson.summary(incident).done());
+                newest.put(incident.number(), PastIncident.summary(incident));
             }
             if (newest.size() > MOST_INCIDENTS) {
                 newest.pollFirstEntry();
             }
         });
-        return Json.object().put("incidents", new Json.Arr(List.copyOf(newest.values()))).done();
+        return new PastIncidents(List.copyOf(newest.values()));
     }
 
     /** Earlier releases counted incidents from 1. A number that no incident has still counts so. */

@@ -4,12 +4,9 @@ import java.util.TreeMap;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.history.HistoryEvent.Fact;
-import org.quorate.history.Incident;
-import org.quorate.history.IncidentAdvice;
-import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 
-/** Events, incidents and versions as JSON. The API, the history files and reports use the same form. */
+/** Events and versions as JSON. The API, the history files and reports use the same form. */
 public final class HistoryJson {
 
     private HistoryJson() {}
@@ -48,21 +45,4 @@ public final class HistoryJson {
                 in.text("message"), in.list("objects", JsonAt::text), in.flag("content", false));
     }
 
-    /** An incident without its timeline. */
-    static Json.Fields summary(Incident incident) {
-        return Json.object().put("number", incident.number()).put("cause", json(incident.cause()))
-                .put("outage", incident.outage().toMillis() + "ms")
-                .put("outages", Json.list(incident.outages(), HistoryJson::outage));
-    }
-
-    public static Json.Fields page(Incident incident) {
-        return summary(incident).put("timeline", Json.list(incident.timeline(), HistoryJson::json))
-                .put("omitted", incident.omitted()).put("advice", Json.texts(IncidentAdvice.of(incident)));
-    }
-
-    private static Json outage(Incident.Outage outage) {
-        return Json.object().put("resource", outage.resource()).put("from", outage.from().toString())
-                .put("length", Durations.text(outage.length())).put("end", EnumWords.word(outage.end()))
-                .putUnlessEmpty("node", outage.node()).done();
-    }
 }

@@ -177,6 +177,11 @@ public sealed interface Json {
         return new Arr(items);
     }
 
+    /** A record of a reply, or a list of them, as the API sends it. */
+    static Json mapped(Object reply) {
+        return ReplyMapper.write(reply);
+    }
+
     /** Parses the bytes as exactly one value, or throws {@link CodecException} with line and column. */
     static Json read(byte[] utf8) {
         return JsonReader.read(utf8);

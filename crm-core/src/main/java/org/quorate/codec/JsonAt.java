@@ -107,6 +107,11 @@ public final class JsonAt {
         return this;
     }
 
+    /** Reads a reply of the API, or a part of one, into its record. */
+    public <T> T as(Class<T> type) {
+        return ReplyMapper.read(this, type);
+    }
+
     // ----- lists
 
     public List<JsonAt> items() {

@@ -55,6 +55,11 @@ final class JsonReader {
         return read(JsonWriter.FACTORY.createParser(ObjectReadContext.empty(), utf8), pieces);
     }
 
+    /** Reads the value that begins at the parser's current token. */
+    static Json current(JsonParser parser) {
+        return new JsonReader(parser, Map.of()).value(parser.currentToken());
+    }
+
     private static Json read(JsonParser parser, Map<String, Pieces> pieces) {
         try (var in = parser) {
             return new JsonReader(in, pieces).all();

@@ -14,7 +14,7 @@ final class JsonWriter {
 
     private final JsonGenerator out;
 
-    private JsonWriter(JsonGenerator out) {
+    JsonWriter(JsonGenerator out) {
         this.out = out;
     }
 

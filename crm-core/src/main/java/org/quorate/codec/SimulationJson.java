@@ -85,6 +85,10 @@ public final class SimulationJson {
                 Optional.empty(), after.getOrDefault(in.text("id"), List.of()), Map.of()));
     }
 
+    public static List<String> warnings(JsonAt simulation) {
+        return simulation.list("warnings", JsonAt::text);
+    }
+
     private static Json precedence(List<Step> steps) {
         var pairs = new ArrayList<Json>();
         for (var step : steps) {

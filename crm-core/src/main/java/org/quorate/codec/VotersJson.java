@@ -16,7 +16,7 @@ import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
 
 /** Encodes the voter list and its changes. Writes nothing while the log has no voter list. */
-public final class VotersJson {
+final class VotersJson {
 
     private VotersJson() {}
 
@@ -47,7 +47,7 @@ public final class VotersJson {
     }
 
     /** One voter, as the log and the API show it. */
-    public static Json.Obj json(Voter voter) {
+    static Json.Obj json(Voter voter) {
         return object().put("node", voter.name().value()).put("kind", EnumWords.word(voter.kind()))
                 .put("number", voter.number()).put("log", voter.log())
                 .put("heartbeats", texts(voter.heartbeats())).done();
@@ -102,7 +102,7 @@ public final class VotersJson {
         return new Voters.Listed(voter(in.field("voter")), in.whole("since"));
     }
 
-    public static Voter voter(JsonAt in) {
+    static Voter voter(JsonAt in) {
         if (in.count("number") < 1) {
             throw in.field("number").wrong("must be at least 1");
         }

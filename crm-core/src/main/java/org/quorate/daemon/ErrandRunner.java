@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.quorate.codec.ClusterReplies.RemoteOutput;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.daemon.settings.DaemonSettings;
@@ -105,6 +106,6 @@ final class ErrandRunner implements ErrandTaker {
     }
 
     private static byte[] reply(int exit, String out, String error) {
-        return Json.object().put("exit", exit).put("out", out).put("error", error).done().bytes();
+        return Json.mapped(RemoteOutput.of(exit, out, error)).bytes();
     }
 }

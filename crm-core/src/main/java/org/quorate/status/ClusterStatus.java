@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.quorate.model.Configuration;
 import org.quorate.state.Command;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
@@ -42,6 +43,24 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
      */
     public record Remarks(boolean isInMaintenance, List<String> unsafe,
             List<String> notes, List<String> disproved, List<String> endangered, List<Caveat> caveats) {}
+
+    /** What a CIB file can say without a cluster: the names of its nodes and primitives. */
+    public static ClusterStatus ofFile(Configuration configuration) {
+        var nodes = configuration.nodes().stream()
+                .map(node -> new NodeLine(node.name().value(), NodeStatus.Kind.NODE, Optional.empty(), false,
+                        false, new TreeMap<>(), new TreeMap<>(), NodeLine.Sight.AGREED));
+        var none = new Troubles(List.of(), List.of(), List.of(), List.of(), List.of());
+        var resources = configuration.primitives().stream()
+                .map(one -> new ResourceLine(one.id().value(),
+                        new ResourceLine.Primitive(one.agent().toString(), "Started", true, false), "",
+                        List.of(), none, "", List.of()));
+        return new ClusterStatus(new Source("", "", "", "", Instant.EPOCH, 0, 0, 0),
+                new QuorumStatus(true, Optional.empty(), Optional.empty(), Duration.ZERO, List.of(), false,
+                        false, List.of()),
+                new TransitionStatus(true, 0, 0, 0, 0, 0, 0, List.of()),
+                new Remarks(false, List.of(), List.of(), List.of(), List.of(), List.of()), nodes.toList(),
+                resources.toList(), List.of(), Touch.NONE);
+    }
 
     public Optional<NodeLine> node(String name) {
         return nodes.stream().filter(node -> node.name().equals(name)).findFirst();

@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.display.Paint;
 import org.quorate.display.StatusView;
 import org.quorate.display.Viewport;
@@ -70,7 +70,7 @@ class LapsesTest {
     /** As a shell gets it. */
     private ClusterStatus status() {
         control.inTouch = new Touch(tally.lapses(look()), links);
-        return StatusJson.status(JsonAt.root(StatusJson.json(StatusMaking.of(control, now))));
+        return JsonAt.root(Json.mapped(StatusMaking.of(control, now))).as(ClusterStatus.class);
     }
 
     private Assessment after(int looks) {

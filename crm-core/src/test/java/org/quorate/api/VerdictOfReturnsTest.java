@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.control.DecisionViews;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.decision.Scheduler;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
@@ -28,7 +28,7 @@ class VerdictOfReturnsTest {
 
     /** As a shell gets it. */
     private ClusterStatus status() {
-        return StatusJson.status(JsonAt.root(StatusJson.json(StatusMaking.of(control, Instant.EPOCH))));
+        return JsonAt.root(Json.mapped(StatusMaking.of(control, Instant.EPOCH))).as(ClusterStatus.class);
     }
 
     @Test

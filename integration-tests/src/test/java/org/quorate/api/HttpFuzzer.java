@@ -10,6 +10,7 @@ import org.quorate.api.http.HttpRequest;
 import org.quorate.api.http.Reply;
 import org.quorate.api.http.Response;
 import org.quorate.api.http.ServerConnection;
+import org.quorate.codec.ChangeReplies.Committed;
 
 /** Whatever a caller of the API sends, it gets HTTP or nothing. */
 public final class HttpFuzzer {
@@ -31,7 +32,7 @@ public final class HttpFuzzer {
 
         @Override
         public Response answer(HttpRequest request) {
-            return Response.of(Reply.ok(Reply.fields()));
+            return Response.of(Reply.ok(Committed.NOTHING));
         }
 
         @Override

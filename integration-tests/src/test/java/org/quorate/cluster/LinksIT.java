@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.membership.Link;
 import org.quorate.status.Assessment;
@@ -126,7 +125,7 @@ class LinksIT {
     }
 
     private Optional<ClusterStatus> status(LabNode node) {
-        return test.cluster().status(node).map(StatusJson::status);
+        return test.cluster().status(node).map(reply -> reply.as(ClusterStatus.class));
     }
 
     private void awaitAllLinks(LabNode node) {

@@ -6,7 +6,6 @@ import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
-import org.quorate.codec.StatusJson;
 import org.quorate.model.Configuration;
 import org.quorate.state.ClusterState;
 import org.quorate.state.VersionedConfiguration;
@@ -23,7 +22,7 @@ public final class Masking {
 
     /** For a page, in which a secret could be cut off or wrapped, and then not be recognized. */
     public static ClusterStatus of(ClusterStatus status) {
-        return StatusJson.status(JsonAt.root(new Redaction(_ -> false).of(StatusJson.json(status))));
+        return JsonAt.root(new Redaction(_ -> false).of(Json.mapped(status))).as(ClusterStatus.class);
     }
 
     /** For Pacemaker's commands, which could otherwise search the values. */

@@ -40,7 +40,7 @@ public interface ClusterControl extends ClusterView {
     default List<String> notes() {
         var timings = Owners.timings(state().configuration());
         var punctuality = punctuality();
-        var notes = new ArrayList<>(PunctualityJson.advice(punctuality, timings,
+        var notes = new ArrayList<>(PriorityAdvice.of(punctuality, timings,
                 state().configuration().property("failure-detection").isPresent()));
         guardianTiming().ifPresent(guardian -> notes
                 .addAll(GuardianAdvice.of(guardian, punctuality.heartbeats().urgency(), timings)));

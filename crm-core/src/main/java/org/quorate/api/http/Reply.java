@@ -1,8 +1,10 @@
 package org.quorate.api.http;
 
 import java.util.List;
+import org.quorate.codec.ChangeReplies;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
+import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
 
 /** An answer: the HTTP status and the body. */
@@ -21,13 +23,15 @@ public record Reply(int status, Json.Obj body) {
     public static final int UNAVAILABLE = 503;
     public static final int UNSURE = 504;
 
-    /** A new reply body that has the API version. */
-    public static Json.Fields fields() {
-        return Json.object().put("v", 1);
+    /** A record of a reply, after the version of the API. */
+    public static Reply ok(Record reply) {
+        return new Reply(OK, body(reply));
     }
 
-    public static Reply ok(Json.Fields fields) {
-        return new Reply(OK, fields.done());
+    /** A configuration, in the form in which it is stored, beside the fields of a record. */
+    public static Reply ok(Record beside, Configuration configuration) {
+        return new Reply(OK,
+                Json.object().putAll(body(beside)).putAll(ConfigurationJson.reply(configuration)).done());
     }
 
     public static Reply problem(int status, String path, String message) {
@@ -35,7 +39,11 @@ public record Reply(int status, Json.Obj body) {
     }
 
     static Json.Obj problems(List<Problem> problems) {
-        return fields().put("problems", ConfigurationJson.problems(problems)).done();
+        return body(new ChangeReplies.Refused(problems));
+    }
+
+    private static Json.Obj body(Record reply) {
+        return Json.object().put("v", 1).putAll((Json.Obj) Json.mapped(reply)).done();
     }
 
     static String phrase(int status) {

@@ -1,7 +1,6 @@
 package org.quorate.api.routes;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +14,12 @@ import org.quorate.api.control.AgentXml;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.ConfigurationJson;
-import org.quorate.codec.Json;
+import org.quorate.codec.ChangeReplies.Committed;
+import org.quorate.codec.ClusterReplies.AccessList;
+import org.quorate.codec.ClusterReplies.AclState;
+import org.quorate.codec.ClusterReplies.AclsEnforced;
+import org.quorate.codec.ClusterReplies.ListedToken;
+import org.quorate.codec.ClusterReplies.TokenGranted;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
@@ -46,21 +49,12 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
         call.onlyQuery();
         var state = control.state();
         var access = state.cib().access();
-        return Reply.ok(Reply.fields()
-                .put("acl",
-                        Acls.areEnforced(state)
-                                ? "enforced"
-                                : Acls.areWanted(state.configuration()) ? "unconfirmed" : "off")
-                .put("tokens",
-                        Json.list(access.tokens().entrySet(), each -> Json.object().put("name", each.getKey())
-                                .put("right", EnumWords.word(each.getValue().right()))
-                                .put("by", each.getValue().madeBy())
-                                .put("at", each.getValue().at().toString())
-                                .putUnlessEmpty("until",
-                                        each.getValue().until().map(Instant::toString).orElse(""))
-                                .done()))
-                .putUnlessEmpty("certificate",
-                        access.authority().map(Access.Authority::certificate).orElse("")));
+        var wanted = Acls.areWanted(state.configuration()) ? AclState.UNCONFIRMED : AclState.OFF;
+        var tokens = new ArrayList<ListedToken>();
+        access.tokens().forEach((name, token) -> tokens
+                .add(new ListedToken(name, token.right(), token.madeBy(), token.at(), token.until())));
+        return Reply.ok(new AccessList(Acls.areEnforced(state) ? AclState.ENFORCED : wanted, tokens,
+                access.authority().map(Access.Authority::certificate)));
     }
 
     Reply grant(Call call) throws InterruptedException {
@@ -89,25 +83,24 @@ record AccessCalls(ClusterControl control, InstantSource clock, CommandSubmitter
                         Audit.author(control, call.caller()), clock.instant(),
                         life.map(clock.instant()::plus)),
                 authority));
-        if (effect instanceof CommandSubmitter.Effect.Before) {
+        if (effect.isDuplicate()) {
             throw new CallRefusal(Reply.CONFLICT, "token " + name,
                     "was made, and cannot be shown again; revoke it, and make another");
         }
-        return Reply.ok(CommandSubmitter.fields(effect).put("token", token));
+        return Reply.ok(new TokenGranted(effect, token));
     }
 
     Reply revoke(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "name");
-        return Reply.ok(CommandSubmitter.fields(change(call, body, new Access.Revoke(body.text("name")))));
+        return Reply.ok(change(call, body, new Access.Revoke(body.text("name"))));
     }
 
     Reply enforce(Call call) throws InterruptedException {
         var effect = change(call, call.body("v", "key", "client"), new Access.ConfirmAcl());
-        return Reply.ok(CommandSubmitter.fields(effect).put("warnings",
-                ConfigurationJson.problems(warnings(control.state().configuration()))));
+        return Reply.ok(new AclsEnforced(effect, warnings(control.state().configuration())));
     }
 
-    private CommandSubmitter.Effect change(Call call, JsonAt body, Access.Change change)
+    private Committed change(Call call, JsonAt body, Access.Change change)
             throws InterruptedException {
         return submitting.submit(call.caller(),
                 new Command.ChangeAccess(Call.key(body), change, clock.instant()));

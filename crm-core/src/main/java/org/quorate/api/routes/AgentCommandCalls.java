@@ -15,6 +15,8 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ChangeReplies;
+import org.quorate.codec.ChangeReplies.ToolOutput;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
@@ -138,8 +140,7 @@ final class AgentCommandCalls {
     }
 
     private static ToolStep.Says refused(Invocation call, Reply reply) {
-        var problems = JsonAt.root(reply.body()).list("problems",
-                problem -> new Problem(problem.text("path"), problem.text("message")));
+        var problems = JsonAt.root(reply.body()).as(ChangeReplies.Refused.class).problems();
         var exit = switch (reply.status()) {
             case Reply.INVALID -> CrmExit.CONFIG;
             case Reply.UNAVAILABLE -> CrmExit.QUORUM;
@@ -155,7 +156,6 @@ final class AgentCommandCalls {
         return problem.path().isEmpty() ? problem.message() : problem.path() + ": " + problem.message();
     }
 
-    /** Always writes all fields in this order, because the command reads them without a parser. */
     private static Reply reply(ToolStep step) {
         return switch (step) {
             case ToolStep.Says says -> reply(says, "", "", "");
@@ -172,8 +172,6 @@ final class AgentCommandCalls {
     }
 
     private static Reply reply(ToolStep.Says says, String reads, String writes, String content) {
-        return Reply.ok(Reply.fields().put("exit", says.exit().code()).put("out", says.out())
-                .put("error", says.error()).put("reads", reads).put("writes", writes)
-                .put("content", content));
+        return Reply.ok(new ToolOutput(says.exit().code(), says.out(), says.error(), reads, writes, content));
     }
 }

@@ -11,6 +11,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterControl.Answer;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ChangeReplies.Committed;
 import org.quorate.codec.CommandCodec;
 import org.quorate.history.EntryNotes;
 import org.quorate.membership.AgreedLog;
@@ -39,21 +40,11 @@ final class CommandSubmitter {
         this.control = control;
     }
 
-    /** The log position at which a command took effect. */
-    sealed interface Effect {
-
-        /** The command took effect at this index. */
-        record At(long index) implements Effect {}
-
-        /** The command was a duplicate. */
-        record Before() implements Effect {}
-    }
-
     /** Throws {@link CallRefusal} if the command had no effect or its outcome is unknown. */
-    Effect submit(Caller caller, Command command) throws InterruptedException {
+    Committed submit(Caller caller, Command command) throws InterruptedException {
         return switch (said(caller, command)) {
-            case Outcome.Accepted(var index) -> new Effect.At(index);
-            case Outcome.Duplicate() -> new Effect.Before();
+            case Outcome.Accepted(var index) -> Committed.at(index);
+            case Outcome.Duplicate() -> Committed.BEFORE;
             case Outcome.Refused(var problems) -> throw new CallRefusal(Reply.CONFLICT, problems);
         };
     }
@@ -123,13 +114,7 @@ final class CommandSubmitter {
 
     /** The reply of a call that only commits. */
     Reply committed(Caller caller, Command command) throws InterruptedException {
-        return Reply.ok(fields(submit(caller, command)));
+        return Reply.ok(submit(caller, command));
     }
 
-    static org.quorate.codec.Json.Fields fields(Effect effect) {
-        return switch (effect) {
-            case Effect.At(var index) -> Reply.fields().put("index", index);
-            case Effect.Before() -> Reply.fields().put("duplicate", true);
-        };
-    }
 }

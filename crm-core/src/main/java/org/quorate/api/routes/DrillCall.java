@@ -13,7 +13,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.Json;
+import org.quorate.codec.RehearsalReplies.DrillPlan;
 import org.quorate.decision.rehearsal.DrillForecast;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.history.ActionWords;
@@ -68,15 +68,13 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
             }
         }
         Map<ResourceId, Duration> late = mishap == Mishap.DAEMON ? forecast.ifLate(survival, node) : Map.of();
-        return Reply.ok(Reply.fields().put("index", state.position().relevant()).put("node", node.value())
-                .put("does", ActionWords.of(drill)).putUnlessEmpty("resource", drill.resource())
-                .put("fenced", forecast.isFenced() || mishap == Mishap.FENCE).put("services",
-                        Json.list(forecast.fates(), fate -> OutlookCalls.json(fate)
-                                .put("outage", OutlookCalls.millis(
-                                        forecast.outages().getOrDefault(fate.service(), Duration.ZERO)))
-                                .putUnlessEmpty("lateOutage", Optional.ofNullable(late.get(fate.service()))
-                                        .map(OutlookCalls::millis).orElse(""))
-                                .done())));
+        var services = forecast.fates().stream()
+                .map(fate -> OutlookCalls.sent(fate,
+                        Optional.of(forecast.outages().getOrDefault(fate.service(), Duration.ZERO)),
+                        Optional.ofNullable(late.get(fate.service()))))
+                .toList();
+        return Reply.ok(new DrillPlan(state.position().relevant(), node.value(), ActionWords.of(drill),
+                drill.resource(), forecast.isFenced() || mishap == Mishap.FENCE, services));
     }
 
     private static CallRefusal refusal(String why) {

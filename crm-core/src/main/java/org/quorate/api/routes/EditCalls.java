@@ -17,8 +17,10 @@ import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.routes.EditValidation.Risks;
 import org.quorate.api.status.PairNotes;
+import org.quorate.codec.ChangeReplies.Committed;
+import org.quorate.codec.ChangeReplies.EditAccepted;
+import org.quorate.codec.ChangeReplies.Verified;
 import org.quorate.codec.ConfigurationJson;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
 import org.quorate.membership.NodeName;
@@ -71,8 +73,7 @@ final class EditCalls {
         long base = body.whole("baseVersion", ANY_VERSION);
         for (int attempt = 1;; attempt++) {
             if (control.state().keys().holds(key)) {
-                return Reply.ok(Reply.fields().put("duplicate", true).put("version",
-                        control.state().cib().version()));
+                return duplicate(control.state().cib().version());
             }
             var cib = control.state().cib();
             var edits = PairChecks.of(control).confirming(cib.current(), asked);
@@ -88,7 +89,7 @@ final class EditCalls {
                     return accepted(cib, index, judged.warnings());
                 }
                 case Outcome.Duplicate() -> {
-                    return Reply.ok(Reply.fields().put("duplicate", true).put("version", cib.version() + 1));
+                    return duplicate(cib.version() + 1);
                 }
                 case Outcome.Refused(var problems) -> {
                     if (base != ANY_VERSION || attempt == ATTEMPTS || !hasMovedOn(cib.version())) {
@@ -97,6 +98,10 @@ final class EditCalls {
                 }
             }
         }
+    }
+
+    private static Reply duplicate(long version) {
+        return Reply.ok(new EditAccepted(version, Committed.BEFORE, List.of(), List.of()));
     }
 
     /** Turning ACLs on confirms them. */
@@ -125,9 +130,8 @@ final class EditCalls {
                                 + PairNotes.names(narrowed) + " without a majority"));
             }
         }
-        return Reply.ok(Reply.fields().put("version", before.version() + 1).put("index", index)
-                .put("warnings", ConfigurationJson.problems(warnings))
-                .putUnlessEmpty("notes", Json.texts(pair.notes(before.current(), after))));
+        return Reply.ok(new EditAccepted(before.version() + 1, Committed.at(index), warnings,
+                pair.notes(before.current(), after)));
     }
 
     /** A node reports what it has applied with its heartbeats, which end no wait for a change. */
@@ -196,7 +200,7 @@ final class EditCalls {
         return control.state().cib().version() != version;
     }
 
-    private EditValidation.Findings examine(VersionedConfiguration cib, long base,
+    private Verified examine(VersionedConfiguration cib, long base,
             List<ConfigurationEdit> edits, Risks risks) {
         if (base != ANY_VERSION && base != cib.version()) {
             throw new CallRefusal(Reply.CONFLICT, "configuration", "the edits were made for version " + base
@@ -209,10 +213,10 @@ final class EditCalls {
         return judged;
     }
 
-    private static EditValidation.Findings judge(Configuration before, List<ConfigurationEdit> edits,
-            Function<Configuration, EditValidation.Findings> examine) {
+    private static Verified judge(Configuration before, List<ConfigurationEdit> edits,
+            Function<Configuration, Verified> examine) {
         return switch (ConfigurationEdits.apply(before, edits)) {
-            case EditResult.Impossible(var problems) -> new EditValidation.Findings(problems, List.of());
+            case EditResult.Impossible(var problems) -> new Verified(problems, List.of());
             case EditResult.Edited(var after) -> examine.apply(after);
         };
     }
@@ -228,7 +232,7 @@ final class EditCalls {
             call.caller().require(Access.Right.ADMIN);
         }
         var current = control.state().configuration();
-        EditValidation.Findings judged;
+        Verified judged;
         if (body.has("configuration")) {
             judged = verified(body, Configuration.EMPTY,
                     ConfigurationJson.configuration(body.field("configuration")),
@@ -240,12 +244,11 @@ final class EditCalls {
         } else {
             judged = verified(body, Configuration.EMPTY, current, Risks.TAKEN);
         }
-        return Reply.ok(Reply.fields().put("problems", ConfigurationJson.problems(judged.problems()))
-                .put("warnings", ConfigurationJson.problems(judged.warnings())));
+        return Reply.ok(judged);
     }
 
     /** No agent is run for a configuration that is invalid by itself. */
-    private EditValidation.Findings verified(JsonAt body, Configuration before, Configuration after,
+    private Verified verified(JsonAt body, Configuration before, Configuration after,
             Risks risks) {
         var judged = examination.of(before, after, risks);
         return body.flag("everywhere", false) && !control.isRestricted() && judged.problems().isEmpty()

@@ -19,6 +19,7 @@ import org.quorate.api.hazards.PairChecks;
 import org.quorate.api.hazards.TiedSets;
 import org.quorate.api.hazards.WatchdogGraces;
 import org.quorate.api.hazards.WitnessChecks;
+import org.quorate.codec.ChangeReplies.Verified;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.decision.fencing.VirtualWatchdogs;
 import org.quorate.model.Configuration;
@@ -45,15 +46,6 @@ final class EditValidation {
         this.control = control;
     }
 
-    /** The result of the validation. Problems reject the configuration; warnings do not. */
-    record Findings(List<Problem> problems, List<Problem> warnings) {
-
-        Findings {
-            problems = List.copyOf(problems);
-            warnings = List.copyOf(warnings);
-        }
-    }
-
     /** Whether the operator forces a risky change. */
     enum Risks {
         REFUSED, TAKEN
@@ -63,12 +55,12 @@ final class EditValidation {
      * Checks new and changed primitives against their agents. A risky or ineffective setting is refused only
      * when it is added, so it does not block later changes.
      */
-    Findings of(Configuration before, Configuration after, Risks risks) {
+    Verified of(Configuration before, Configuration after, Risks risks) {
         var problems = new ArrayList<>(Oversized.counts(before, after));
         problems.addAll(added(before, after, Oversized::values));
         if (!problems.isEmpty()) {
             // The other checks would take long, and quote it all.
-            return new Findings(problems, List.of());
+            return new Verified(problems, List.of());
         }
         problems.addAll(Validation.problems(after));
         problems.addAll(LiveLimits.problems(after));
@@ -115,7 +107,7 @@ final class EditValidation {
                 check(primitive, problems, warnings);
             }
         }
-        return new Findings(problems, warnings);
+        return new Verified(problems, warnings);
     }
 
     /** The problems that a check finds in the new configuration but not in the old one. */

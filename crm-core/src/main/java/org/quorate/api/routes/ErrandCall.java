@@ -11,6 +11,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ClusterReplies.RemoteOutput;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.membership.NodeName;
@@ -30,12 +31,9 @@ record ErrandCall(ClusterControl control) {
         var limit = Call.wait(body, "wait", Duration.ofMinutes(1));
         requireContact(call, node);
         Audit.record(control, call, node + " is asked for: crm " + String.join(" ", words));
-        var fields = Reply.fields();
-        reply(call, node, Json.object().put("words", Json.texts(words)).done().bytes(), limit)
-                .map(bytes -> JsonAt.root(Json.read(bytes))).ifPresent(ended -> fields
-                        .put("exit", ended.whole("exit")).put("out", ended.text("out"))
-                        .put("error", ended.text("error")));
-        return Reply.ok(fields);
+        return Reply.ok(reply(call, node, Json.object().put("words", Json.texts(words)).done().bytes(), limit)
+                .map(bytes -> JsonAt.root(Json.read(bytes)).as(RemoteOutput.class))
+                .orElse(RemoteOutput.NONE));
     }
 
     /** Tells an errand that never arrived from one that has ended its daemon. */

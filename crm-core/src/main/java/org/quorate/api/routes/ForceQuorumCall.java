@@ -10,7 +10,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.PairNotes;
-import org.quorate.codec.Json;
+import org.quorate.codec.ClusterReplies.QuorumForced;
 import org.quorate.pair.ForcedQuorum;
 import org.quorate.state.Warrant;
 
@@ -29,8 +29,7 @@ record ForceQuorumCall(ClusterControl control) {
         var name = control.state().configuration().property("cluster-name").orElse(control.view().cluster());
         var forced = allowed(control.forcedQuorum());
         if (!body.has("cluster")) {
-            return Reply
-                    .ok(Reply.fields().put("forced", false).put("says", Json.texts(forced.consequences())));
+            return Reply.ok(new QuorumForced(false, forced.consequences()));
         }
         if (!body.text("cluster").equals(name)) {
             throw new CallRefusal(Reply.INVALID, "cluster",
@@ -45,7 +44,7 @@ record ForceQuorumCall(ClusterControl control) {
                     + " s; see crm status, and check this node's disk");
         }
         new Watch(control).until(() -> control.view().quorum().isQuorate(), QUORUM_LIMIT);
-        return Reply.ok(Reply.fields().put("forced", true).put("says", Json.texts(waysBack(forced))));
+        return Reply.ok(new QuorumForced(true, waysBack(forced)));
     }
 
     private static ForcedQuorum allowed(ForcedQuorum forced) {

@@ -19,11 +19,16 @@ import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.cib.ElementText;
+import org.quorate.codec.ChangeReplies.Version;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.EventQuery;
-import org.quorate.codec.HistoryJson;
-import org.quorate.codec.Json;
+import org.quorate.codec.HistoryReplies.CommitDiff;
+import org.quorate.codec.HistoryReplies.PastAction;
+import org.quorate.codec.HistoryReplies.PastCommits;
+import org.quorate.codec.HistoryReplies.PastFencing;
+import org.quorate.codec.HistoryReplies.PastFencings;
+import org.quorate.codec.HistoryReplies.PastGraph;
+import org.quorate.codec.HistoryReplies.PastNodeStates;
 import org.quorate.decision.fencing.FencePlan;
 import org.quorate.history.ActionWords;
 import org.quorate.history.ConfigurationVersion;
@@ -86,12 +91,12 @@ final class HistoryCalls {
         present.state().cib().history()
                 .forEach(change -> all.put(change.version(), ConfigurationVersion.withoutContent(change)));
         history.versions().forEach(version -> all.put(version.version(), version));
-        return Reply.ok(Reply.fields().put("changes", Json.list(all.reversed().values(), HistoryJson::json)));
+        return Reply.ok(new PastCommits(List.copyOf(all.reversed().values())));
     }
 
     private Reply version(Call call) throws IOException {
         long number = versionNumber(call);
-        return configuration(number, content(present.state().cib(), history, number));
+        return Reply.ok(new Version(number), content(present.state().cib(), history, number));
     }
 
     /** What a commit has changed, as {@code crm changes show} prints it. */
@@ -100,9 +105,8 @@ final class HistoryCalls {
         var cib = present.state().cib();
         UnaryOperator<Configuration> seen = call.caller().has(Right.ADMIN) ? whole -> whole : Masking::of;
         var after = seen.apply(content(cib, history, number));
-        return Reply.ok(Reply.fields().put("version", number).put("diff",
-                Json.texts(TextDiff.objects(new Printer(AgentKnowledge.NONE),
-                        seen.apply(content(cib, history, Math.max(0, number - 1))), after))));
+        return Reply.ok(new CommitDiff(number, TextDiff.objects(new Printer(AgentKnowledge.NONE),
+                seen.apply(content(cib, history, Math.max(0, number - 1))), after)));
     }
 
     private long versionNumber(Call call) {
@@ -126,21 +130,16 @@ final class HistoryCalls {
                 + " this node was away, or it is too old"));
     }
 
-    private static Reply configuration(long version, Configuration content) {
-        return Reply.ok(Reply.fields().put("version", version)
-                .putAll(ConfigurationJson.reply(content)));
-    }
-
     private Reply events(Call call) {
         call.onlyQuery("since", "until", "resource", "node", "kind", "transition", "detail");
-        return Reply.ok(Reply.fields().putAll(query(call).events()));
+        return Reply.ok(query(call).events());
     }
 
     /** When each fence device last turned each node off. */
     private Reply fencings(Call call) throws IOException {
         call.onlyQuery();
         var configuration = present.state().configuration();
-        var last = new TreeMap<String, Json>();
+        var last = new TreeMap<String, PastFencing>();
         history.events(Instant.MIN, event -> {
             if ((event.kind() == Kind.RESULT || event.kind() == Kind.NODE_LOST)
                     && !event.fact(Fact.DEVICE).isEmpty()) {
@@ -148,17 +147,15 @@ final class HistoryCalls {
                         .devices(configuration, new ResourceId(event.fact(Fact.DEVICE)),
                                 new NodeName(event.node()))
                         .forEach(device -> last.put(device + " " + event.node(),
-                                Json.object().put("device", device.value())
-                                        .put("target", event.node()).put("at", event.at().toString())
-                                        .done()));
+                                new PastFencing(device.value(), event.node(), event.at())));
             }
         });
-        return Reply.ok(Reply.fields().put("fencings", new Json.Arr(List.copyOf(last.values()))));
+        return Reply.ok(new PastFencings(List.copyOf(last.values())));
     }
 
     private Reply incidents(Call call) {
         call.onlyQuery("since", "until", "number");
-        return Reply.ok(Reply.fields().putAll(query(call).incidents()));
+        return Reply.ok(query(call).incidents());
     }
 
     private Reply status(Call call) throws IOException {
@@ -170,13 +167,13 @@ final class HistoryCalls {
     private Reply cib(Call call) throws IOException {
         call.onlyQuery("at", "index");
         var cib = past(call).state().cib();
-        return configuration(cib.version(), cib.current());
+        return Reply.ok(new Version(cib.version()), cib.current());
     }
 
     private Reply nodeStates(Call call) throws IOException {
         call.onlyQuery("at", "index");
         var past = past(call);
-        return Reply.ok(Reply.fields().put("xml",
+        return Reply.ok(new PastNodeStates(
                 ElementText.indented(LiveCib.of(LocalClusters.of(past, past.state(), past.at())).status())));
     }
 
@@ -188,11 +185,12 @@ final class HistoryCalls {
     private Reply graph(Call call) throws IOException {
         call.onlyQuery("at", "index");
         var transition = past(call).state().progress().transition();
-        return Reply.ok(Reply.fields().put("transition", transition.id()).put("actions",
-                Json.list(transition.actions(), action -> Json.object().put("action", action.id().toString())
-                        .put("text", ActionWords.line(action.work()))
-                        .put("why", present.words(action.reason()))
-                        .put("after", Json.texts(action.after())).done())));
+        return Reply.ok(new PastGraph(transition.id(),
+                transition.actions().stream()
+                        .map(action -> new PastAction(action.id().toString(), ActionWords.line(action.work()),
+                                present.words(action.reason()),
+                                action.after().stream().map(Object::toString).toList()))
+                        .toList()));
     }
 
     private PastView past(Call call) throws IOException {

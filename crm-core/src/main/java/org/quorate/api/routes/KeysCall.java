@@ -8,7 +8,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterKeys;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.Json;
+import org.quorate.codec.ClusterReplies.KeysRotated;
 
 /** Changes the keys of the cluster. */
 final class KeysCall {
@@ -21,9 +21,8 @@ final class KeysCall {
             var done = control.keys()
                     .rotate(restricts ? ClusterKeys.Arbiters.ALL : ClusterKeys.Arbiters.AS_THEY_ARE);
             Audit.record(control, call, "the keys are changed to generation " + done.generation());
-            return Reply.ok(Reply.fields().put("generation", done.generation()).put("sealed", done.sealed())
-                    .put("restricted", Json.texts(List.copyOf(control.keys().restricted())))
-                    .put("open", Json.texts(done.open())));
+            return Reply.ok(new KeysRotated(done.generation(), done.sealed(),
+                    List.copyOf(control.keys().restricted()), done.open()));
         } catch (IOException e) {
             throw new CallRefusal(Reply.CONFLICT, "keys", String.valueOf(e.getMessage()));
         }

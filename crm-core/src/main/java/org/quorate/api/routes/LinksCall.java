@@ -12,6 +12,7 @@ import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ClusterReplies.LinksChanged;
 import org.quorate.codec.CodecException;
 import org.quorate.membership.HostPort;
 import org.quorate.model.text.IpAddress;
@@ -38,8 +39,7 @@ record LinksCall(ClusterControl control, InstantSource clock, CommandSubmitter s
             submitting.submit(call.caller(),
                     new Command.SetLinks(Call.key(body), control.votersAtSetUp(), changed, clock.instant()));
         }
-        return Reply.ok(Reply.fields().put("links", changed.getFirst().heartbeats().size())
-                .put("needsRestart", needsRestart(changed)));
+        return Reply.ok(new LinksChanged(changed.getFirst().heartbeats().size(), needsRestart(changed)));
     }
 
     private boolean needsRestart(List<Voter> voters) {

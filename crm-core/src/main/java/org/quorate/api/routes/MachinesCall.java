@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.quorate.agent.Objection;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.ClusterReplies.MachineWarnings;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.model.text.Printable;
@@ -46,6 +46,6 @@ final class MachinesCall {
                 .map(found -> found.stream().map(Objection::why).toList())
                 .orElse(List.of("did not answer, and is not checked"))
                 .forEach(why -> problems.add(new Problem("node " + name, Printable.line(why)))));
-        return Reply.ok(Reply.fields().put("warnings", ConfigurationJson.problems(problems)));
+        return Reply.ok(new MachineWarnings(problems));
     }
 }

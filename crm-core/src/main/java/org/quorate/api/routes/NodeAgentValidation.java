@@ -12,6 +12,7 @@ import java.util.stream.Gatherers;
 import org.quorate.agent.AgentCall;
 import org.quorate.agent.Objection;
 import org.quorate.api.control.ClusterControl;
+import org.quorate.codec.ChangeReplies.Verified;
 import org.quorate.decision.Inquiries;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
@@ -44,8 +45,8 @@ final class NodeAgentValidation {
     }
 
     /** Adds the nodes' findings about new and changed primitives to the known findings. */
-    static EditValidation.Findings of(ClusterControl control, Configuration before, Configuration after,
-            EditValidation.Findings known, Instant now) {
+    static Verified of(ClusterControl control, Configuration before, Configuration after,
+            Verified known, Instant now) {
         var examination = new NodeAgentValidation(control, new Inquiries(control.state(), after, now));
         examination.problems.addAll(known.problems());
         examination.warnings.addAll(known.warnings());
@@ -56,7 +57,7 @@ final class NodeAgentValidation {
                 .forEach((node, calls) -> asked.addAll(examination.ask(node, calls)));
         asked.forEach(one -> examination.doubt(one, after));
         asked.forEach(examination::hear);
-        return new EditValidation.Findings(List.copyOf(examination.problems),
+        return new Verified(List.copyOf(examination.problems),
                 List.copyOf(examination.warnings));
     }
 

@@ -15,7 +15,8 @@ import org.quorate.api.control.ClusterControl.Departure;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.Json;
+import org.quorate.codec.ClusterReplies.Departed;
+import org.quorate.codec.ClusterReplies.DepartureEnd;
 import org.quorate.membership.Incarnation;
 import org.quorate.model.Limits;
 import org.quorate.model.ResourceId;
@@ -82,11 +83,11 @@ final class NodeCalls {
 
     private static Reply departed(Call call, CompletionStage<Departure> stage, Duration limit)
             throws InterruptedException {
-        return switch (departure(call, stage, limit)) {
-            case Departure.Left() -> ended("left", List.of());
-            case Departure.Leaving(var waitingFor) -> ended("leaving", waitingFor);
-            case Departure.Stays(var reason) -> ended("stays", List.of(reason));
-        };
+        return Reply.ok(switch (departure(call, stage, limit)) {
+            case Departure.Left() -> new Departed(DepartureEnd.LEFT, List.of());
+            case Departure.Leaving(var waitingFor) -> new Departed(DepartureEnd.LEAVING, waitingFor);
+            case Departure.Stays(var reason) -> new Departed(DepartureEnd.STAYS, List.of(reason));
+        });
     }
 
     /** Refuses to leave while unmanaged resources run here. They would run on unmonitored. */
@@ -116,7 +117,4 @@ final class NodeCalls {
         return departure.getNow(unknown);
     }
 
-    private static Reply ended(String how, List<String> says) {
-        return Reply.ok(Reply.fields().put("ended", how).put("says", Json.texts(says)));
-    }
 }

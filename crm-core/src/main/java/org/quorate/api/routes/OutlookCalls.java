@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
@@ -11,12 +12,15 @@ import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.Json;
-import org.quorate.codec.OutlookJson;
+import org.quorate.codec.QueryReplies.Judged;
+import org.quorate.codec.RehearsalReplies.Comeback;
+import org.quorate.codec.RehearsalReplies.LossCase;
+import org.quorate.codec.RehearsalReplies.ServiceFate;
+import org.quorate.codec.RehearsalReplies.Survived;
 import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Survival;
-import org.quorate.model.text.EnumWords;
+import org.quorate.membership.NodeName;
 import org.quorate.state.ClusterState;
 import org.quorate.status.Assessment;
 
@@ -48,12 +52,8 @@ final class OutlookCalls {
         var status = StatusMaking.of(control, clock.instant());
         var outlook = outlooks.of(status);
         var assessment = Assessment.of(status, outlook);
-        var fields = Reply.fields().put("user", call.caller().user())
-                .put("right", EnumWords.word(call.caller().rights().right()))
-                .put("level", EnumWords.word(assessment.level()))
-                .put("problems", Json.texts(assessment.reasons()))
-                .putAll(OutlookJson.json(outlook));
-        return Reply.ok(fields);
+        return Reply.ok(new Judged(call.caller().user(), call.caller().rights().right(), assessment.level(),
+                assessment.reasons(), outlook));
     }
 
     Reply survive(Call call) throws InterruptedException {
@@ -72,27 +72,21 @@ final class OutlookCalls {
                     losses.equals("1") ? Stream.empty() : survival.pairs().stream()).toList();
             long deadline = System.nanoTime() + LIMIT.toNanos();
             var cases = all.stream().takeWhile(_ -> System.nanoTime() - deadline < 0)
-                    .<Json>map(lost -> Json.object()
-                            .put("lost", Json.texts(lost.stream().map(Loss::text).toList()))
-                            .put("services", Json.list(survival.after(lost), fate -> json(fate).done()))
-                            .done())
+                    .map(lost -> new LossCase(lost.stream().map(Loss::text).toList(),
+                            survival.after(lost).stream()
+                                    .map(fate -> sent(fate, Optional.empty(), Optional.empty())).toList()))
                     .toList();
             return Reply.ok(
-                    Reply.fields().put("cases", new Json.Arr(cases)).put("omitted", all.size() - cases.size())
-                            .put("complete", cases.size() >= survival.losses().size()));
+                    new Survived(cases, all.size() - cases.size(), cases.size() >= survival.losses().size()));
         });
     }
 
-    static Json.Fields json(Fate fate) {
-        var fields = Json.object().put("service", fate.service().value())
-                .put("nodes", Json.texts(fate.nodes())).putUnlessEmpty("why", fate.why());
-        fate.back().ifPresent(back -> fields.put("after", millis(back.after()))
-                .put("sooner", millis(back.sooner())).put("later", millis(back.later()))
-                .putUnlessEmpty("fencingUnknown", Json.of(back.lacksFencing())));
-        return fields;
+    static ServiceFate sent(Fate fate, Optional<Duration> outage, Optional<Duration> lateOutage) {
+        var back = fate.back();
+        var comeback = new Comeback(back.map(Fate.Back::after), back.map(Fate.Back::sooner),
+                back.map(Fate.Back::later), back.filter(Fate.Back::lacksFencing).isPresent());
+        return new ServiceFate(fate.service().value(), fate.nodes().stream().map(NodeName::value).toList(),
+                fate.why(), comeback, outage, lateOutage);
     }
 
-    static String millis(Duration time) {
-        return time.toMillis() + "ms";
-    }
 }

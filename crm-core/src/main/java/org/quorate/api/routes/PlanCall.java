@@ -9,15 +9,16 @@ import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ChangeReplies.Planned;
+import org.quorate.codec.ChangeReplies.PlannedStep;
+import org.quorate.codec.ChangeReplies.ResourceEffect;
 import org.quorate.codec.ConfigurationJson;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.rehearsal.Forecast;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
-import org.quorate.model.text.Durations;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -46,18 +47,20 @@ record PlanCall(ClusterControl control, InstantSource clock) {
                         : 0;
         if (Math.max(after, state.resources().size()) > MOST_RESOURCES) {
             return Reply.ok(
-                    Reply.fields().put("unforeseen", "there are more than " + MOST_RESOURCES + " resources"));
+                    new Planned(Optional.empty(), List.of(),
+                            Optional.of("there are more than " + MOST_RESOURCES + " resources")));
         }
         var command = request(body)
                 .orElseGet(() -> new Command.EditConfiguration(UUID.randomUUID().toString(), clock.instant(),
                         new Origin(call.caller().user(), control.view().node().value(), ""), "",
                         state.cib().version(), edits));
         var effects = Forecast.of(control.dated(state), command, control.history()::lastDuration);
-        var running = effects.stream().filter(effect -> runs(state, effect.resource())).toList();
+        var running = effects.stream().filter(effect -> runs(state, effect.resource())).map(PlanCall::sent)
+                .toList();
         var starting = effects.stream().filter(effect -> !runs(state, effect.resource())
-                && effect.steps().stream().anyMatch(step -> step.task() == Task.START)).toList();
-        return Reply.ok(Reply.fields().put("effects", Json.list(running, PlanCall::json))
-                .putUnlessEmpty("starts", Json.list(starting, PlanCall::json)));
+                && effect.steps().stream().anyMatch(step -> step.task() == Task.START)).map(PlanCall::sent)
+                .toList();
+        return Reply.ok(new Planned(Optional.of(running), starting, Optional.empty()));
     }
 
     private static boolean runs(ClusterState state, ResourceId id) {
@@ -86,14 +89,10 @@ record PlanCall(ClusterControl control, InstantSource clock) {
                 List.of(ClusterSnapshot.of(control).known(name.text())), List.of(), clock.instant()));
     }
 
-    private static Json json(Forecast.Effect effect) {
-        var fields = Json.object().put("resource", effect.resource().value())
-                .put("noticed", effect.isNoticed())
-                .put("steps", Json.list(effect.steps(),
-                        step -> Json.object().put("does", step.task().word()).put("node", step.node().value())
-                                .done()));
-        effect.interruption().ifPresent(
-                time -> fields.put("interruption", Durations.text(Duration.ofMillis(time.toMillis()))));
-        return fields.done();
+    private static ResourceEffect sent(Forecast.Effect effect) {
+        return new ResourceEffect(effect.resource().value(), effect.isNoticed(),
+                effect.steps().stream().map(step -> new PlannedStep(step.task().word(), step.node().value()))
+                        .toList(),
+                effect.interruption().map(time -> Duration.ofMillis(time.toMillis())));
     }
 }

@@ -1,8 +1,5 @@
 package org.quorate.api.routes;
 
-import static org.quorate.codec.Json.list;
-import static org.quorate.codec.Json.object;
-
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -13,19 +10,26 @@ import org.quorate.api.callers.Masking;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.Condition;
-import org.quorate.api.control.PunctualityJson;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.StatusMaking;
-import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.ConfigurationJson;
-import org.quorate.codec.Json;
+import org.quorate.codec.QueryReplies.AgentList;
+import org.quorate.codec.QueryReplies.Drawn;
+import org.quorate.codec.QueryReplies.DrawnBox;
+import org.quorate.codec.QueryReplies.KnownOption;
+import org.quorate.codec.QueryReplies.KnownOptions;
+import org.quorate.codec.QueryReplies.LogPlace;
+import org.quorate.codec.QueryReplies.RecentCommit;
+import org.quorate.codec.QueryReplies.RecentCommits;
+import org.quorate.codec.QueryReplies.WaitEnd;
+import org.quorate.codec.QueryReplies.Waited;
 import org.quorate.drawing.ConfigurationGraph;
 import org.quorate.drawing.PlanGraph;
 import org.quorate.drawing.Sketch;
 import org.quorate.history.ActionWords;
 import org.quorate.model.AgentName;
+import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Suggestion;
 import org.quorate.state.ConfigurationChange;
 import org.quorate.state.ownership.Owners;
@@ -63,26 +67,22 @@ final class QueryCalls {
 
     Reply metrics(Call call) {
         call.onlyQuery();
-        var fields = PunctualityJson.of(control.punctuality());
-        control.guardianTiming().ifPresent(guardian -> fields.put("guardian",
-                PunctualityJson.of(guardian, Owners.timings(control.state().configuration()))));
-        return Reply.ok(fields);
+        return Reply.ok(control.punctuality().figures(control.guardianTiming(),
+                Owners.timings(control.state().configuration())));
     }
 
     Reply cib(Call call) {
         call.onlyQuery("masked");
         var cib = control.state().cib();
-        var reply = Reply.ok(Reply.fields().put("version", cib.version())
-                .putAll(ConfigurationJson.reply(cib.current()))
-                .put("history", list(cib.history().reversed(), QueryCalls::change)));
+        var reply = Reply.ok(new RecentCommits(cib.version(),
+                cib.history().reversed().stream().map(QueryCalls::commit).toList()), cib.current());
         return call.query("masked").isPresent() ? Masking.of(reply) : reply;
     }
 
-    private static Json change(ConfigurationChange change) {
-        return object().put("version", change.version()).put("at", change.at().toString())
-                .put("user", change.origin().user()).put("node", change.origin().node())
-                .put("client", change.origin().client()).put("message", change.message())
-                .put("edits", change.edits().size()).done();
+    private static RecentCommit commit(ConfigurationChange change) {
+        var origin = change.origin();
+        return new RecentCommit(change.version(), change.at(), origin.user(), origin.node(), origin.client(),
+                change.message(), change.edits().size());
     }
 
     /** The graph of {@code crm configure graph}, laid out. */
@@ -94,15 +94,15 @@ final class QueryCalls {
                     + " resources and constraints; use: crm configure graph");
         }
         var sketch = Sketch.of(ConfigurationGraph.of(configuration));
-        return Reply.ok(Reply.fields().put("size", point(sketch.size()))
-                .put("boxes", list(sketch.boxes(), placed -> object().put("label", placed.box().label())
-                        .put("dashed", placed.box().kind() == PlanGraph.Kind.POINT)
-                        .put("corner", point(placed.corner())).put("size", point(placed.size())).done()))
-                .put("edges", list(sketch.lines(), line -> list(line, QueryCalls::point))));
+        var boxes = sketch.boxes().stream().map(placed -> new DrawnBox(placed.box().label(),
+                placed.box().kind() == PlanGraph.Kind.POINT, point(placed.corner()), point(placed.size())))
+                .toList();
+        return Reply.ok(new Drawn(point(sketch.size()), boxes,
+                sketch.lines().stream().map(line -> line.stream().map(QueryCalls::point).toList()).toList()));
     }
 
-    private static Json point(Sketch.Point point) {
-        return list(List.of(point.x(), point.y()), value -> Json.of(Math.round(value)));
+    private static List<Long> point(Sketch.Point point) {
+        return List.of(Math.round(point.x()), Math.round(point.y()));
     }
 
     Reply why(Call call) {
@@ -112,7 +112,7 @@ final class QueryCalls {
 
     Reply agents(Call call) {
         call.onlyQuery();
-        return Reply.ok(Reply.fields().put("agents", Json.texts(control.agents().agents())));
+        return Reply.ok(new AgentList(control.agents().agents().stream().map(AgentName::toString).toList()));
     }
 
     Reply agent(Call call) {
@@ -125,7 +125,7 @@ final class QueryCalls {
         }
         return switch (control.agents().metadata(parsed.get())) {
             case Lookup.Found(var metadata) ->
-                Reply.ok(Reply.fields().putAll(AgentMetadataJson.json(metadata)));
+                Reply.ok(metadata);
             case Lookup.Unknown(var why) -> Reply.problem(Reply.NOT_FOUND, "agent " + name, why);
             case Lookup.Unreadable(var why) -> Reply.problem(Reply.CONFLICT, "agent " + name, why);
         };
@@ -148,13 +148,23 @@ final class QueryCalls {
         conditions.stream().filter(condition -> !condition.holds(snapshot))
                 .forEach(open -> says.add(open.missing()));
         snapshot.open().forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
-        return Reply.ok(Reply.fields().put("ended", holds ? "holds" : "waiting")
-                .put("revision", snapshot.view().revision())
-                .put("says", Json.texts(holds ? List.of() : says)));
+        return Reply.ok(new Waited(holds ? WaitEnd.HOLDS : WaitEnd.WAITING, snapshot.view().revision(),
+                holds ? List.of() : says));
+    }
+
+    static Reply options() {
+        return Reply.ok(new KnownOptions(known(OptionCatalog.PROPERTIES), known(OptionCatalog.META),
+                known(OptionCatalog.OPERATION), known(OptionCatalog.FENCE_DEVICE)));
+    }
+
+    private static List<KnownOption> known(OptionCatalog catalog) {
+        return catalog.options().stream().map(option -> new KnownOption(option.name(), option.aliases(),
+                option.kind().word(), option.kind().choices(), option.defaultValue(), option.meaning()))
+                .toList();
     }
 
     Reply log(Call call) {
         call.onlyQuery();
-        return Reply.ok(Reply.fields().put("logFile", control.view().logFile().toString()));
+        return Reply.ok(new LogPlace(control.view().logFile().toString()));
     }
 }

@@ -4,20 +4,21 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.DecisionView;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.api.routes.CommandSubmitter.Effect;
-import org.quorate.codec.Json;
+import org.quorate.codec.ChangeReplies.Committed;
+import org.quorate.codec.ChangeReplies.RequestEnd;
+import org.quorate.codec.ChangeReplies.Requested;
 import org.quorate.codec.JsonAt;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Score;
-import org.quorate.model.text.Durations;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.Failures;
@@ -53,23 +54,21 @@ final class ResourceCalls {
         var at = clock.instant();
         var until = at.plus(Call.wait(body, "limit", MOVE_LIMIT));
         if (!before.state().keys().holds(body.text("key", "")) && before.isAt(id, to)) {
-            return Reply.ok(endedFields(Reply.fields(), id, "unnecessary",
-                    List.of(id + " runs on " + to + " already"), began).put("to", to.value()));
+            return new Answering(Committed.NOTHING, id, to.value(), began).ended(RequestEnd.UNNECESSARY,
+                    List.of(id + " runs on " + to + " already"));
         }
         var asked = new Command.MoveResource(Call.key(body), id, to, until, at);
         refuseObstacles(control, asked);
         var effect = submitting.submit(call.caller(), asked);
+        var answer = new Answering(effect, id, to.value(), began);
         if (wait.isZero()) {
-            return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began)
-                    .put("to", to.value()));
+            return answer.ended(RequestEnd.ACCEPTED, List.of());
         }
         boolean isOver = isOver(call, effect, id, Request.Move.class, wait);
         var after = ClusterSnapshot.of(control);
-        var hasMoved = isOver && after.isAt(id, to);
-        var how = hasMoved ? "moved" : isOver ? "failed" : "waiting";
-        var says = hasMoved ? List.of(id + " runs on " + to) : troubles(after, id);
-        return Reply
-                .ok(endedFields(CommandSubmitter.fields(effect), id, how, says, began).put("to", to.value()));
+        return isOver && after.isAt(id, to)
+                ? answer.ended(RequestEnd.MOVED, List.of(id + " runs on " + to))
+                : answer.ended(isOver ? RequestEnd.FAILED : RequestEnd.WAITING, troubles(after, id));
     }
 
     static void refuseObstacles(ClusterControl control, Command.MoveResource move) {
@@ -80,11 +79,13 @@ final class ResourceCalls {
         }
     }
 
-    private static Json.Fields endedFields(Json.Fields fields, ResourceId id, String how, List<String> says,
-            long began) {
-        var took = Duration.ofNanos(System.nanoTime() - began);
-        return fields.put("resource", id.value()).put("ended", how).put("says", Json.texts(says)).put("took",
-                Durations.text(took));
+    /** What is known of a request before it has ended. Only a move has a node to go to. */
+    private record Answering(Committed committed, ResourceId id, String to, long beganNanos) {
+
+        Reply ended(RequestEnd how, List<String> says) {
+            var took = Duration.ofNanos(System.nanoTime() - beganNanos);
+            return Reply.ok(new Requested(committed, id.value(), how, says, Optional.of(took), to));
+        }
     }
 
     /** The allowed node with the best score, among those where the resource does not run. */
@@ -111,13 +112,10 @@ final class ResourceCalls {
     }
 
     /** Waits until this node has applied the request and the request has ended. */
-    private boolean isOver(Call call, Effect effect, ResourceId id, Class<? extends Request> kind,
+    private boolean isOver(Call call, Committed effect, ResourceId id, Class<? extends Request> kind,
             Duration wait)
             throws InterruptedException {
-        long index = switch (effect) {
-            case Effect.At(var at) -> at;
-            case Effect.Before() -> 0;
-        };
+        long index = effect.index().orElse(0L);
         return watch.until(call, () -> {
             var state = control.state();
             return state.position().index() >= index
@@ -161,19 +159,15 @@ final class ResourceCalls {
         }
         var effect = submitting.submit(call.caller(),
                 new Command.RestartResource(Call.key(body), id, clock.instant()));
+        var answer = new Answering(effect, id, "", began);
         if (wait.isZero()) {
-            return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, "accepted", List.of(), began));
+            return answer.ended(RequestEnd.ACCEPTED, List.of());
         }
         boolean isOver = isOver(call, effect, id, Request.Restart.class, wait);
         var after = ClusterSnapshot.of(control);
-        if (!isOver) {
-            return Reply
-                    .ok(endedFields(CommandSubmitter.fields(effect), id, "waiting", troubles(after, id),
-                            began));
-        }
-        boolean runs = after.primitives(id).stream().allMatch(after::isActiveAnywhere);
-        return Reply.ok(endedFields(CommandSubmitter.fields(effect), id, runs ? "restarted" : "failed",
-                runs ? List.of(id + " was restarted") : troubles(after, id), began));
+        return isOver && after.primitives(id).stream().allMatch(after::isActiveAnywhere)
+                ? answer.ended(RequestEnd.RESTARTED, List.of(id + " was restarted"))
+                : answer.ended(isOver ? RequestEnd.FAILED : RequestEnd.WAITING, troubles(after, id));
     }
 
     Reply clear(Call call) throws InterruptedException {
@@ -208,10 +202,9 @@ final class ResourceCalls {
                 new Command.Forget(Call.key(body), what, resources, nodes, clock.instant()));
         if (wait.isZero()) {
             return Reply.ok(
-                    CommandSubmitter.fields(effect).put("ended", "accepted").put("says",
-                            Json.texts(List.of())));
+                    new Requested(effect, "", RequestEnd.ACCEPTED, List.of(), Optional.empty(), ""));
         }
-        long index = effect instanceof Effect.At(var at) ? at : 0;
+        long index = effect.index().orElse(0L);
         boolean settled = watch.until(call, () -> {
             var now = ClusterSnapshot.of(control);
             return now.state().position().index() >= index
@@ -220,8 +213,7 @@ final class ResourceCalls {
         var says = new ArrayList<String>();
         ClusterSnapshot.of(control).open()
                 .forEach(action -> says.add(ActionWords.line(action.work()) + " has not ended"));
-        return Reply
-                .ok(CommandSubmitter.fields(effect).put("ended", settled ? "settled" : "waiting").put("says",
-                        Json.texts(settled ? List.of() : says)));
+        return Reply.ok(new Requested(effect, "", settled ? RequestEnd.SETTLED : RequestEnd.WAITING,
+                settled ? List.of() : says, Optional.empty(), ""));
     }
 }

@@ -78,7 +78,7 @@ public final class Routes {
         get("/v1/why", queries::why);
         get("/v1/agents", queries::agents);
         get(AGENT, queries::agent);
-        get("/v1/options", _ -> OptionsJson.reply());
+        get("/v1/options", _ -> QueryCalls.options());
         get("/v1/wait", queries::await);
         get("/v1/log", queries::log);
         get("/v1/cluster/machines", _ -> MachinesCall.answer(control));

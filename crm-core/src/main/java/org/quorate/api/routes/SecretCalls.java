@@ -12,7 +12,9 @@ import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.Json;
+import org.quorate.codec.ChangeReplies.SecretState;
+import org.quorate.codec.ChangeReplies.SecretTexts;
+import org.quorate.codec.ChangeReplies.SecretValue;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.situation.Rewriting;
 import org.quorate.membership.NodeName;
@@ -50,6 +52,14 @@ final class SecretCalls {
         SET, STASH, UNSTASH, DELETE, SHOW, CHECK
     }
 
+    /** What a call has done to the configuration. */
+    private record Change(boolean isDuplicate, boolean isUnnecessary, Optional<Long> version) {
+
+        static final Change NONE = new Change(false, false, Optional.empty());
+        static final Change DUPLICATE = new Change(true, false, Optional.empty());
+        static final Change UNNECESSARY = new Change(false, true, Optional.empty());
+    }
+
     Reply secret(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "resource", "parameter", "do", "value", "wait");
         var asked = body.field("do").word(Doing.class);
@@ -58,21 +68,23 @@ final class SecretCalls {
             var parameter = parameter(control.state(), body);
             if (asked == Doing.SHOW) {
                 Audit.record(control, call, "a secret is shown: " + parameter.path());
+                return shown(parameter);
             }
-            return asked == Doing.SHOW ? shown(parameter) : reply(call, checked(parameter), arrival);
+            check(parameter);
+            return reply(call, Change.NONE, arrival);
         }
         var key = Call.key(body);
         var origin = call.origin(control.view().node(), body);
         for (int attempt = 1; attempt <= EditCalls.ATTEMPTS; attempt++) {
             var state = control.state();
             if (state.keys().holds(key)) {
-                return reply(call, Reply.fields().put("duplicate", true), arrival);
+                return reply(call, Change.DUPLICATE, arrival);
             }
             var parameter = parameter(state, body);
             var doing = asked == Doing.SET && isInClear(parameter, body.text("value")) ? Doing.STASH : asked;
             var changed = changed(parameter, doing, body);
             if (changed.equals(parameter.rewritten(same -> same))) {
-                return reply(call, Reply.fields().put("unnecessary", true), arrival);
+                return reply(call, Change.UNNECESSARY, arrival);
             }
             var change = new EditCalls.Change(call.caller(), key, List.of(changed), origin,
                     "resource secret " + body.text("resource") + " " + EnumWords.word(doing)
@@ -82,7 +94,7 @@ final class SecretCalls {
                             after -> Rewriting.of(state, after, clock.instant()))
                     : edits.commit(state.cib(), change);
             if (effect == EditCalls.Effect.TAKEN) {
-                return reply(call, Reply.fields().put("version", state.cib().version() + 1), arrival);
+                return reply(call, new Change(false, false, Optional.of(state.cib().version() + 1)), arrival);
             }
         }
         throw new CallRefusal(Reply.CONFLICT, "configuration", "it keeps changing; try again");
@@ -97,10 +109,10 @@ final class SecretCalls {
         if (!opened.isEmpty()) {
             Audit.record(control, call, "secrets are shown: " + opened.size() + " sealed values");
         }
-        return Reply.ok(Reply.fields().put("opened", Json.texts(opened))
-                .put("foreign", Json.texts(body.list("check", JsonAt::text).stream()
-                        .filter(sealed -> vault.open(sealed).isEmpty()).toList()))
-                .put("sealed", Json.texts(body.list("seal", value -> vault.seal(value.text())))));
+        return Reply.ok(new SecretTexts(
+                opened, body.list("check", JsonAt::text).stream()
+                        .filter(sealed -> vault.open(sealed).isEmpty()).toList(),
+                body.list("seal", value -> vault.seal(value.text()))));
     }
 
     private static Sealable parameter(ClusterState state, JsonAt body) {
@@ -185,11 +197,11 @@ final class SecretCalls {
         isSet(parameter);
         var value = parameter.values().getFirst();
         return Reply.ok(Secrets.isSealed(value)
-                ? Reply.fields().put("value", opened(parameter, value))
-                : Reply.fields().put("value", value).put("clear", true));
+                ? new SecretValue(opened(parameter, value), false)
+                : new SecretValue(value, true));
     }
 
-    private Json.Fields checked(Sealable parameter) {
+    private void check(Sealable parameter) {
         isSet(parameter);
         for (var value : parameter.values()) {
             if (!Secrets.isSealed(value)) {
@@ -198,11 +210,10 @@ final class SecretCalls {
             }
             opened(parameter, value);
         }
-        return Reply.fields();
     }
 
     /** Waits for the members to apply the change, up to the limit, and lists those that have. */
-    private Reply reply(Call call, Json.Fields fields, Duration limit) throws InterruptedException {
+    private Reply reply(Call call, Change change, Duration limit) throws InterruptedException {
         long index = control.state().position().index();
         call.await(part -> {
             Thread.sleep(part.compareTo(LOOK) < 0 ? part : LOOK);
@@ -210,9 +221,9 @@ final class SecretCalls {
         }, limit);
         var have = members().stream().filter(node -> control.hasApplied(node, index)).toList();
         var lack = control.state().resourceNodes().stream().filter(node -> !have.contains(node)).toList();
-        return Reply.ok(fields.put("have", Json.list(have, node -> Json.text(node.value())))
-                .putUnlessEmpty("lack", Json.list(lack, node -> Json.text(node.value())))
-                .putUnlessEmpty("unsafe", Json.texts(control.unsafe())));
+        return Reply.ok(new SecretState(change.isDuplicate(), change.isUnnecessary(), change.version(),
+                have.stream().map(NodeName::value).toList(), lack.stream().map(NodeName::value).toList(),
+                control.unsafe()));
     }
 
     private List<NodeName> members() {

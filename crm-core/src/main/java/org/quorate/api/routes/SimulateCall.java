@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.quorate.api.callers.Call;
 import org.quorate.api.callers.Caller;
 import org.quorate.api.callers.Masking;
@@ -14,8 +15,8 @@ import org.quorate.api.http.Reply;
 import org.quorate.cib.Cib;
 import org.quorate.cib.ElementText;
 import org.quorate.codec.ConfigurationJson;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.RehearsalReplies.Simulated;
 import org.quorate.codec.SimulationJson;
 import org.quorate.codec.SimulationText;
 import org.quorate.codec.WhatIfJson;
@@ -110,16 +111,13 @@ final class SimulateCall {
     }
 
     private static Reply reply(Simulation simulation, JsonAt body) {
-        var fields = Reply.fields().put("lines", Json.texts(SimulationText.render(simulation)));
-        if (body.flag("scores", false)) {
-            fields.put("simulation", SimulationJson.withScores("live", simulation))
-                    .put("scores", Json.texts(SimulationText.scores(simulation)));
-        } else {
-            fields.put("simulation", SimulationJson.json("live", simulation));
-        }
-        if (body.flag("cib", false)) {
-            fields.put("cib", ElementText.indented(simulation.cib().root()));
-        }
-        return Reply.ok(fields.put("capacities", Json.texts(SimulationText.capacities(simulation))));
+        boolean hasScores = body.flag("scores", false);
+        return Reply.ok(new Simulated(SimulationText.render(simulation),
+                hasScores
+                        ? SimulationJson.withScores("live", simulation)
+                        : SimulationJson.json("live", simulation),
+                hasScores ? Optional.of(SimulationText.scores(simulation)) : Optional.empty(),
+                body.flag("cib", false) ? ElementText.indented(simulation.cib().root()) : "",
+                SimulationText.capacities(simulation)));
     }
 }

@@ -8,6 +8,7 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.StatusMaking;
 import org.quorate.codec.CodecException;
+import org.quorate.codec.QueryReplies.StatusText;
 import org.quorate.display.Paint;
 import org.quorate.display.StatusSections;
 import org.quorate.display.StatusView;
@@ -50,6 +51,6 @@ record StatusTextCall(ClusterControl control, InstantSource clock, Outlooks outl
     }
 
     private static Reply reply(int exit, String text) {
-        return Reply.ok(Reply.fields().put("exit", exit).put("out", text + "\n"));
+        return Reply.ok(new StatusText(exit, text + "\n"));
     }
 }

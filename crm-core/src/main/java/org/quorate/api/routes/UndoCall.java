@@ -6,6 +6,7 @@ import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ChangeReplies.Version;
 import org.quorate.codec.Reversal;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.Difference;
@@ -24,7 +25,7 @@ record UndoCall(ClusterControl control, EditCalls edits) {
                 undoing, origin, "undo " + version)) != EditCalls.Effect.TAKEN) {
             throw new CallRefusal(Reply.CONFLICT, "configuration", "it has just changed; try again");
         }
-        return Reply.ok(Reply.fields().put("version", cib.version() + (undoing.isEmpty() ? 0 : 1)));
+        return Reply.ok(new Version(cib.version() + (undoing.isEmpty() ? 0 : 1)));
     }
 
     /** Refuses if later commits have changed the same values. */

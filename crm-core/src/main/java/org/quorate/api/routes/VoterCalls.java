@@ -10,10 +10,10 @@ import org.quorate.api.control.ClusterControl;
 import org.quorate.api.control.Invitations;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
+import org.quorate.codec.ClusterReplies.JoinLine;
+import org.quorate.codec.ClusterReplies.VotersChanged;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.VotersJson;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Kind;
@@ -56,12 +56,10 @@ final class VoterCalls {
         var effect = submitting.submit(call.caller(),
                 new Command.ChangeVoters(Call.key(body), clock.instant(), origin,
                         body.whole("baseVersion", -1), control.votersAtSetUp(), change(body, name)));
-        if (effect instanceof CommandSubmitter.Effect.At(var index)) {
-            watch.until(() -> control.state().position().index() >= index, APPLY_LIMIT);
-        }
-        return Reply.ok(CommandSubmitter.fields(effect)
-                .put("needsToken", needsToken || control.keys().restricted().contains(name))
-                .putUnlessEmpty("awaited", Json.list(awaited(name), VotersJson::json)));
+        long index = effect.index().orElse(0L);
+        watch.until(() -> control.state().position().index() >= index, APPLY_LIMIT);
+        return Reply.ok(new VotersChanged(effect, needsToken || control.keys().restricted().contains(name),
+                awaited(name)));
     }
 
     /** Makes a token with which one machine can join. */
@@ -81,9 +79,8 @@ final class VoterCalls {
                     isForArbiter ? Invitations.Role.ARBITER : Invitations.Role.ANY);
             Audit.record(control, call, "a token for joining" + (isForArbiter ? " as an arbiter" : "")
                     + " is made, until " + invitation.until());
-            return Reply.ok(Reply.fields().put("host", invitation.host()).put("token", invitation.token())
-                    .put("until", invitation.until().toString())
-                    .putUnlessEmpty("arbiter", Json.of(isForArbiter)));
+            return Reply.ok(
+                    new JoinLine(invitation.host(), invitation.token(), invitation.until(), isForArbiter));
         } catch (IOException e) {
             throw new CallRefusal(Reply.CONFLICT, "token", String.valueOf(e.getMessage()));
         }

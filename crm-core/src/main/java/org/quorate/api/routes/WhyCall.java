@@ -1,8 +1,5 @@
 package org.quorate.api.routes;
 
-import static org.quorate.codec.Json.list;
-import static org.quorate.codec.Json.object;
-
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.api.callers.Call;
@@ -13,8 +10,10 @@ import org.quorate.api.control.NoQuorumView;
 import org.quorate.api.http.Reply;
 import org.quorate.api.status.ResourceStanding;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.Json;
-import org.quorate.codec.ResourceLineJson;
+import org.quorate.codec.QueryReplies.Explained;
+import org.quorate.codec.QueryReplies.ScorePart;
+import org.quorate.codec.QueryReplies.ScoredNode;
+import org.quorate.codec.QueryReplies.WantedPlace;
 import org.quorate.history.ActionWords;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -33,27 +32,20 @@ record WhyCall(ClusterView control) {
         var judged = snapshot.decision().resources().getOrDefault(id, DecisionView.Judgement.NONE);
         var running = new ArrayList<ResourceLine.Place>();
         snapshot.primitives(id).forEach(primitive -> running.addAll(snapshot.running(primitive)));
-        var scores = new ArrayList<Json>();
+        var scores = new ArrayList<ScoredNode>();
         judged.nodes().forEach((name, score) -> {
             if (node.isEmpty() || node.get().equals(name)) {
-                scores.add(object().put("node", name.value()).put("score", score.total().toString())
-                        .put("parts",
-                                list(score.parts(), part -> object().put("score", part.score().toString())
-                                        .put("why", control.words(part.reason())).done()))
-                        .done());
+                scores.add(new ScoredNode(name.value(), score.total().toString(),
+                        score.parts().stream().map(
+                                part -> new ScorePart(part.score().toString(), control.words(part.reason())))
+                                .toList()));
             }
         });
-        return Reply.ok(Reply.fields().put("resource", id.value())
-                .put("index", snapshot.state().position().index())
-                .put("running",
-                        list(running, ResourceLineJson::json))
-                .put("wanted", list(judged.wanted(), place -> object().put("node", place.node().value())
-                        .put("role", place.role().word()).done()))
-                .put("why", list(judged.why(), reason -> Json.text(control.words(reason))))
-                .put("blocked", list(judged.blocked(), reason -> Json.text(control.words(reason))))
-                .put("nodes", new Json.Arr(scores))
-                .put("says", Json.texts(says(snapshot, id, running, judged, node.map(List::of)
-                        .orElse(List.of())))));
+        return Reply.ok(new Explained(id.value(), snapshot.state().position().index(), running,
+                judged.wanted().stream().map(place -> new WantedPlace(place.node(), place.role())).toList(),
+                judged.why().stream().map(control::words).toList(),
+                judged.blocked().stream().map(control::words).toList(), scores,
+                says(snapshot, id, running, judged, node.stream().toList())));
     }
 
     private List<String> says(ClusterSnapshot snapshot, ResourceId id, List<ResourceLine.Place> running,

@@ -17,7 +17,9 @@ import org.quorate.api.callers.Call;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.http.CallRefusal;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.Json;
+import org.quorate.codec.ClusterReplies.WitnessRemoved;
+import org.quorate.codec.ClusterReplies.WitnessShown;
+import org.quorate.codec.ClusterReplies.WitnessedNode;
 import org.quorate.codec.JsonAt;
 import org.quorate.decision.fencing.Shots;
 import org.quorate.decision.fencing.WitnessUse;
@@ -45,29 +47,24 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
     Reply show() {
         var state = control.state();
         var now = clock.instant();
-        var reply = Reply.fields();
-        WitnessAgents.in(state.configuration()).stream().findFirst()
-                .ifPresent(witness -> reply.put("resource", witness.id().value())
-                        .put("place", WitnessSettings.place(FenceDevice.of(witness)))
-                        .put("nodes", Json.list(state.resourceNodes(), node -> line(state, node, now))));
-        return Reply.ok(reply.put("quorate", control.view().quorum().isQuorate()));
+        var witness = WitnessAgents.in(state.configuration()).stream().findFirst();
+        var nodes = state.resourceNodes().stream().filter(_ -> witness.isPresent())
+                .map(node -> line(state, node, now)).toList();
+        return Reply.ok(new WitnessShown(witness.map(one -> one.id().value()),
+                witness.map(one -> WitnessSettings.place(FenceDevice.of(one))), nodes,
+                control.view().quorum().isQuorate()));
     }
 
-    private static Json line(ClusterState state, NodeName node, Instant now) {
+    private static WitnessedNode line(ClusterState state, NodeName node, Instant now) {
         var standing = Witnesses.standing(state, node);
-        var line = Json.object().put("node", node.value()).put("online", isMember(state, node))
-                .put("submitted", standing.hasSubmitted())
-                .putUnlessEmpty("trouble", Witnesses.obstacle(state, node)
-                        .orElseGet(() -> WitnessUse.troubles(state, now).getOrDefault(node, "")));
-        standing.terms()
-                .ifPresent(terms -> line
-                        .put("fencedAfter",
-                                OutlookCalls.millis(Pairs.peer(state, node)
-                                        .map(peer -> Shots.silenceNeeded(state, peer, node, now))
-                                        .orElse(terms.patience()).plus(terms.afterVerdict())))
-                        .put("outlasts",
-                                OutlookCalls.millis(Durations.longer(terms.patience(), terms.timeout()))));
-        return line.done();
+        var trouble = Witnesses.obstacle(state, node)
+                .orElseGet(() -> WitnessUse.troubles(state, now).getOrDefault(node, ""));
+        var fencedAfter = standing.terms()
+                .map(terms -> Pairs.peer(state, node).map(peer -> Shots.silenceNeeded(state, peer, node, now))
+                        .orElse(terms.patience()).plus(terms.afterVerdict()));
+        return new WitnessedNode(node.value(), isMember(state, node), standing.hasSubmitted(), trouble,
+                fencedAfter,
+                standing.terms().map(terms -> Durations.longer(terms.patience(), terms.timeout())));
     }
 
     /** It can be repeated, after an interruption or with other credentials. */
@@ -116,7 +113,7 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
         new Watch(control).until(call,
                 () -> submitted().stream().noneMatch(node -> isMember(control.state(), node)), SETTLING);
         return Reply.ok(
-                Reply.fields().put("unnecessary", ids.isEmpty()).put("submitted", Json.texts(submitted())));
+                new WitnessRemoved(ids.isEmpty(), submitted()));
     }
 
     private List<NodeName> submitted() {

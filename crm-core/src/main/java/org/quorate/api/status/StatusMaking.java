@@ -10,7 +10,6 @@ import org.quorate.api.control.ClusterSnapshot;
 import org.quorate.api.control.ClusterView;
 import org.quorate.api.control.NoQuorumView;
 import org.quorate.api.http.Reply;
-import org.quorate.codec.StatusJson;
 import org.quorate.decision.fencing.DeviceTrust;
 import org.quorate.decision.fencing.UnprovenDevices;
 import org.quorate.decision.fencing.VirtualWatchdogs;
@@ -51,7 +50,7 @@ public final class StatusMaking {
     }
 
     public static Reply reply(ClusterView control, Instant now) {
-        return Reply.ok(Reply.fields().putAll(StatusJson.json(of(control, now))));
+        return Reply.ok(of(control, now));
     }
 
     public static ClusterStatus of(ClusterView control, Instant now) {

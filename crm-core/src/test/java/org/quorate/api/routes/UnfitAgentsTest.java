@@ -9,6 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.api.FakeControl;
 import org.quorate.api.status.StatusMaking;
+import org.quorate.codec.ChangeReplies.Verified;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.language.CrmLanguage;
 import org.quorate.model.Configuration;
@@ -28,7 +29,7 @@ class UnfitAgentsTest {
         return CrmLanguage.parse(text, AgentKnowledge.NONE).configuration();
     }
 
-    private EditValidation.Findings commit(String before, String after) {
+    private Verified commit(String before, String after) {
         return new EditValidation(control).of(parsed(before), parsed(after), EditValidation.Risks.REFUSED);
     }
 

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.quorate.codec.ChangeReplies;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.model.Problem;
@@ -101,7 +101,7 @@ public final class ApiClient implements Api {
             return response.status() == OK
                     ? new CallResult.Done(body)
                     : new CallResult.Refused(response.status(),
-                            body.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of()));
+                            body.as(ChangeReplies.Refused.class).problems());
         } catch (CodecException e) {
             return new CallResult.Refused(response.status(), List.of(new Problem("",
                     "the daemon's answer (HTTP " + response.status() + ") is not understood: "

@@ -18,11 +18,17 @@ import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
 import org.quorate.cib.OldSchema;
 import org.quorate.cib.SchemaWarnings;
+import org.quorate.codec.ChangeReplies.Committed;
+import org.quorate.codec.ChangeReplies.EditAccepted;
+import org.quorate.codec.ChangeReplies.Verified;
+import org.quorate.codec.ChangeReplies.Version;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.QueryReplies.WaitEnd;
+import org.quorate.codec.QueryReplies.Waited;
 import org.quorate.codec.SavedFile;
 import org.quorate.model.Configuration;
 import org.quorate.model.Problem;
@@ -30,6 +36,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdits;
 import org.quorate.model.edit.EditResult;
 import org.quorate.model.validation.Validation;
+import org.quorate.status.ClusterStatus;
 
 /**
  * Serves the API from the CIB file that {@code CIB_file} names. Calls that need a running cluster are
@@ -66,11 +73,16 @@ final class CibFile implements Api {
         return answered(() -> switch (pathAndQuery.replaceFirst("\\?.*", "")) {
             case "/v1/cib" -> {
                 var cib = read();
-                yield done(Json.object().put("version", version(cib)).put("configuration",
-                        ConfigurationJson.json(ConfigurationReader.configuration(cib.configuration()))));
+                yield new CallResult.Done(
+                        JsonAt.root(Json.object().putAll((Json.Obj) Json.mapped(new Version(version(cib))))
+                                .put("configuration",
+                                        ConfigurationJson
+                                                .json(ConfigurationReader.configuration(cib.configuration())))
+                                .done()));
             }
-            case "/v1/status" -> done(status(ConfigurationReader.configuration(read().configuration())));
-            case "/v1/wait" -> done(Json.object().put("ended", "holds"));
+            case "/v1/status" ->
+                done(ClusterStatus.ofFile(ConfigurationReader.configuration(read().configuration())));
+            case "/v1/wait" -> done(new Waited(WaitEnd.HOLDS, 0, List.of()));
             default -> needsCluster();
         });
     }
@@ -100,8 +112,8 @@ final class CibFile implements Api {
         }
     }
 
-    private static CallResult done(Json.Fields fields) {
-        return new CallResult.Done(JsonAt.root(fields.done()));
+    private static CallResult done(Record reply) {
+        return new CallResult.Done(JsonAt.root(Json.mapped(reply)));
     }
 
     private CallResult needsCluster() {
@@ -130,16 +142,6 @@ final class CibFile implements Api {
         return epoch.matches("\\d{1,18}") ? Long.parseLong(epoch) : 0;
     }
 
-    private static Json.Fields status(Configuration configuration) {
-        return Json.object().put("settled", true).put("quorum", Json.object().put("quorate", true).done())
-                .put("nodes", Json.list(configuration.nodes(),
-                        node -> Json.object().put("node", node.name().value()).put("presence", "never")
-                                .done()))
-                .put("resources", Json.list(configuration.primitives(), primitive -> Json.object()
-                        .put("primitive", primitive.id().value())
-                        .put("agent", primitive.agent().toString()).done()));
-    }
-
     private CallResult edit(JsonAt body) {
         var cib = read();
         long base = body.whole("baseVersion", -1);
@@ -158,8 +160,7 @@ final class CibFile implements Api {
                 write(cib, changed);
                 var warnings = new ArrayList<>(problems);
                 warnings.addAll(SchemaWarnings.of(changed));
-                yield done(Json.object().put("version", version(cib) + 1)
-                        .putUnlessEmpty("warnings", ConfigurationJson.problems(warnings)));
+                yield done(new EditAccepted(version(cib) + 1, Committed.NOTHING, warnings, List.of()));
             }
         };
     }
@@ -190,7 +191,7 @@ final class CibFile implements Api {
         } else {
             problems.addAll(Validation.problems(now));
         }
-        return done(Json.object().put("problems", ConfigurationJson.problems(problems)));
+        return done(new Verified(problems, List.of()));
     }
 
     /** Replaces only the configuration, and increments the CIB's version number. */

@@ -7,6 +7,7 @@ import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.MachineNode;
+import org.quorate.status.ClusterStatus;
 
 /**
  * Follows the cluster's status through any daemon that answers, and reports each change. It runs on its own
@@ -69,7 +70,8 @@ final class ClusterWatch implements AutoCloseable {
             var query = "/v1/status";
             while (!isClosed && cluster.isUp(node)
                     && api.get(query, PATIENCE.plusSeconds(1)) instanceof CallResult.Done(var status)) {
-                query = "/v1/status?since=" + status.whole("revision", 0) + "&limit=" + PATIENCE.toSeconds()
+                query = "/v1/status?since=" + status.as(ClusterStatus.class).source().revision() + "&limit="
+                        + PATIENCE.toSeconds()
                         + "s";
                 take(View.of(status));
             }

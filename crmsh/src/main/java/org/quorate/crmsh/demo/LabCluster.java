@@ -15,7 +15,6 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.lab.BundledScript;
@@ -27,6 +26,7 @@ import org.quorate.crmsh.lab.LoopbackNode;
 import org.quorate.crmsh.lab.MachineNode;
 import org.quorate.crmsh.lab.NamespaceSupport;
 import org.quorate.crmsh.lab.Output;
+import org.quorate.status.ClusterStatus;
 
 /**
  * A cluster of real {@code quorated} processes, one per lab node. A node's settings, keys and data are in the
@@ -260,7 +260,7 @@ public final class LabCluster {
     }
 
     public static Optional<String> placeOf(JsonAt status, String resource) {
-        return StatusJson.status(status).resource(resource)
+        return status.as(ClusterStatus.class).resource(resource)
                 .flatMap(each -> each.nodes().stream().findFirst());
     }
 

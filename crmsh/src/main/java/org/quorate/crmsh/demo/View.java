@@ -6,8 +6,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.model.Role;
+import org.quorate.status.ClusterStatus;
 
 /**
  * The part of the cluster status that the demo uses.
@@ -32,7 +32,7 @@ public record View(boolean isQuorate, boolean isSettled, String dc, SortedMap<St
     }
 
     public static View of(JsonAt reply) {
-        var status = StatusJson.status(reply);
+        var status = reply.as(ClusterStatus.class);
         var presences = new TreeMap<String, String>();
         var standby = new TreeSet<String>();
         for (var node : status.nodes()) {

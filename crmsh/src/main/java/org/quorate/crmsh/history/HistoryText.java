@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.quorate.codec.HistoryJson;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.HistoryReplies.PastIncident;
 import org.quorate.display.Seconds;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
@@ -44,9 +43,9 @@ public record HistoryText(TimeWords times) {
     }
 
     /** An incident on one line. */
-    public String summary(JsonAt incident) {
-        var cause = HistoryJson.event(incident.field("cause"));
-        return String.format(Locale.ROOT, "%4d  %s", incident.whole("number"),
+    public String summary(PastIncident incident) {
+        var cause = incident.cause();
+        return String.format(Locale.ROOT, "%4d  %s", incident.number(),
                 line(cause) + drill(cause));
     }
 
@@ -54,19 +53,20 @@ public record HistoryText(TimeWords times) {
         return cause.fact(Fact.DRILL).isEmpty() ? "" : " (a drill)";
     }
 
-    public List<String> page(JsonAt incident) {
-        var timeline = incident.list("timeline", HistoryJson::event).stream()
+    public List<String> page(PastIncident incident) {
+        var timeline = incident.timeline().orElseThrow().stream()
                 .filter(event -> event.kind() != Kind.TRANSITION).toList();
         var cause = timeline.getFirst();
         var page = new ArrayList<String>();
-        page.add("Incident " + incident.whole("number") + ", " + times.text(cause.at()) + drill(cause));
+        page.add("Incident " + incident.number() + ", " + times.text(cause.at()) + drill(cause));
         section(page, "Cause", List.of(plain(cause)));
         section(page, "Outage", outages(incident, cause));
-        section(page, "What happened", happened(timeline, incident.whole("omitted")));
+        section(page, "What happened", happened(timeline, incident.omitted().orElse(0L)));
 
         timeline.stream().filter(event -> event.kind() == Kind.FAILURE).limit(MOST_OUTPUTS)
                 .forEach(failure -> output(page, failure));
-        section(page, "What to change", incident.list("advice", line -> "- " + line.text()));
+        section(page, "What to change",
+                incident.advice().orElse(List.of()).stream().map(line -> "- " + line).toList());
         return page;
     }
 
@@ -83,15 +83,16 @@ public record HistoryText(TimeWords times) {
                 output.isEmpty() ? List.of("none recorded") : output.lines().toList());
     }
 
-    private List<String> outages(JsonAt incident, HistoryEvent cause) {
-        var all = incident.list("outages", this::outage);
+    private List<String> outages(PastIncident incident, HistoryEvent cause) {
+        var all = incident.outages().stream().map(this::outage).toList();
         if (all.isEmpty()) {
             return List.of("none");
         }
         var lines = new ArrayList<String>();
-        boolean isOver = incident.field("outages").items().stream()
-                .allMatch(outage -> List.of("recovered", "deleted").contains(outage.text("end")));
-        var total = incident.maybe("outage").filter(_ -> isOver).map(JsonAt::duration);
+        boolean isOver = incident.outages().stream()
+                .allMatch(outage -> outage.end() == Incident.End.RECOVERED
+                        || outage.end() == Incident.End.DELETED);
+        var total = incident.outage().filter(_ -> isOver);
         total.ifPresent(time -> lines.add(Seconds.text(time) + " without service"));
         all.stream().limit(MOST_OUTAGES).forEach(line -> lines.add((total.isPresent() ? "  " : "") + line));
         if (all.size() > MOST_OUTAGES) {
@@ -109,11 +110,11 @@ public record HistoryText(TimeWords times) {
         return List.copyOf(lines);
     }
 
-    private String outage(JsonAt outage) {
-        var length = outage.field("length").duration().toMillis() + " ms";
-        var since = times.text(outage.field("from").instant());
-        return outage.text("resource") + ": " + switch (outage.field("end").word(Incident.End.class)) {
-            case RECOVERED -> length + ", until it served on " + outage.text("node");
+    private String outage(Incident.Outage outage) {
+        var length = outage.length().toMillis() + " ms";
+        var since = times.text(outage.from());
+        return outage.resource() + ": " + switch (outage.end()) {
+            case RECOVERED -> length + ", until it served on " + outage.node();
             case DELETED -> length + ", until it was deleted";
             case NOT_YET -> "STILL DOWN, since " + since;
             case UNKNOWN -> "from " + since + "; the end is in a gap of this node's history";

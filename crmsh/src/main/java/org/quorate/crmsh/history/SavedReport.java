@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.EventQuery;
-import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastEvents;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.Api;
@@ -56,10 +56,10 @@ public record SavedReport(SortedMap<String, String> files) implements Api {
                 return new CallResult.Done(saved);
             }
             var query = new EventQuery(
-                    (_, reader) -> saved.list("events", HistoryJson::event).forEach(reader),
+                    (_, reader) -> saved.as(PastEvents.class).events().forEach(reader),
                     query(parts));
-            var answer = parts[0].endsWith("/events") ? query.events() : query.incidents();
-            return new CallResult.Done(JsonAt.root(answer));
+            Record answer = parts[0].endsWith("/events") ? query.events() : query.incidents();
+            return new CallResult.Done(JsonAt.root(Json.mapped(answer)));
         } catch (CodecException e) {
             return refused(name + " in the report is damaged: " + e.getMessage());
         }

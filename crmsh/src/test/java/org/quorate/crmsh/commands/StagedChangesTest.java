@@ -131,8 +131,10 @@ class StagedChangesTest extends ShellOnFakeDaemon {
         var failed = """
                 {"node":"n1","operation":"start_0","exit":1,"status":"done","why":"no disk",
                  "at":"2030-01-01T00:00:00Z"}""";
-        statusAfterEdit = "{\"v\":1,\"resources\":[{\"primitive\":\"c\",\"failed\":[" + failed + "]},"
-                + "{\"primitive\":\"d\",\"failed\":[" + failed + "],\"running\":[{\"node\":\"n2\"}]}]}";
+        statusAfterEdit = "{\"v\":1,\"quorum\":{\"quorate\":true},"
+                + "\"resources\":[{\"primitive\":\"c\",\"failed\":[" + failed + "]},"
+                + "{\"primitive\":\"d\",\"failed\":[" + failed + "],"
+                + "\"running\":[{\"node\":\"n2\",\"role\":\"Started\"}]}]}";
 
         var file = Files.writeString(folder.resolve("x.crm"),
                 "primitive c ocf:quorate:Dummy op monitor interval=1s\n");

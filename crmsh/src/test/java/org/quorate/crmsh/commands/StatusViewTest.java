@@ -13,10 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.OutlookJson;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.session.Screen;
 import org.quorate.display.StatusView;
+import org.quorate.status.ClusterStatus;
 import org.quorate.status.Outlook;
 
 /** Compares rendered status pages with their expected text. */
@@ -56,7 +55,8 @@ class StatusViewTest {
 
     private static String page(Screen.Traits traits, String status) {
         return new StatusView(traits.viewport())
-                .render(StatusJson.status(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8)))));
+                .render(JsonAt.root(Json.read(status.getBytes(StandardCharsets.UTF_8)))
+                        .as(ClusterStatus.class));
     }
 
     @ParameterizedTest
@@ -64,11 +64,12 @@ class StatusViewTest {
     void anOutageThatHasNotEndedIsALowerBound(boolean isPartial, String time) {
         var last = new Outlook.LastFailover(7, Instant.EPOCH, "n2 was lost", Duration.ofSeconds(35),
                 isPartial);
-        var sent = OutlookJson.json(new Outlook("", List.of(), Optional.of(last)));
+        var sent = Json.mapped(new Outlook("", List.of(), Optional.of(last)));
 
         var page = new StatusView(new Screen.Traits(200, true, true, false, false).viewport()).render(
-                StatusJson.status(JsonAt.root(Json.read(STATUS.getBytes(StandardCharsets.UTF_8)))), Set.of(),
-                OutlookJson.outlook(JsonAt.root(sent)));
+                JsonAt.root(Json.read(STATUS.getBytes(StandardCharsets.UTF_8))).as(ClusterStatus.class),
+                Set.of(),
+                JsonAt.root(sent).as(Outlook.class));
 
         assertThat(page).contains("n2 was lost; " + time + " without service");
     }

@@ -2,6 +2,10 @@ package org.quorate.crmsh.commands.cluster;
 
 import java.time.Instant;
 import java.util.List;
+import org.quorate.codec.ClusterReplies.AccessList;
+import org.quorate.codec.ClusterReplies.AclsEnforced;
+import org.quorate.codec.ClusterReplies.ListedToken;
+import org.quorate.codec.ClusterReplies.TokenGranted;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -12,6 +16,7 @@ import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.display.StatusPage;
+import org.quorate.model.text.EnumWords;
 
 /** {@code crm access}: the tokens of the TLS port, and the enforcement of ACLs. */
 public record AccessLevel(Session session) implements Level {
@@ -37,24 +42,25 @@ public record AccessLevel(Session session) implements Level {
     }
 
     private void list(Arguments arguments) {
-        var access = access();
+        var reply = access();
         if (arguments.wantsJson()) {
-            session.say(access.value());
+            session.say(reply.value());
             return;
         }
-        session.say("ACLs: " + switch (access.text("acl")) {
-            case "enforced" -> "enforced";
-            case "unconfirmed" -> "enable-acl=true, but not enforced until: crm access enforce";
-            default -> "off, so every member of the daemon's group is an administrator";
+        var access = reply.as(AccessList.class);
+        session.say("ACLs: " + switch (access.acl()) {
+            case ENFORCED -> "enforced";
+            case UNCONFIRMED -> "enable-acl=true, but not enforced until: crm access enforce";
+            case OFF -> "off, so every member of the daemon's group is an administrator";
         });
-        var tokens = access.field("tokens").items();
-        int width = StatusPage.column(tokens.stream().map(token -> token.text("name")).toList());
+        var tokens = access.tokens();
+        int width = StatusPage.column(tokens.stream().map(ListedToken::name).toList());
         session.say(tokens.isEmpty() ? "Tokens: none" : "Tokens:");
-        tokens.forEach(token -> session.say("  " + StatusPage.padded(token.text("name"), width) + "  "
-                + StatusPage.padded(token.text("right"), "operate".length())
-                + "  made " + TimeWords.local().text(token.field("at").instant()) + " by "
-                + token.text("by")
-                + token.maybe("until").map(JsonAt::instant).map(AccessLevel::end).orElse("")));
+        tokens.forEach(token -> session.say("  " + StatusPage.padded(token.name(), width) + "  "
+                + StatusPage.padded(EnumWords.word(token.right()), "operate".length())
+                + "  made " + TimeWords.local().text(token.at()) + " by "
+                + token.by()
+                + token.until().map(AccessLevel::end).orElse("")));
     }
 
     private static String end(Instant until) {
@@ -67,7 +73,7 @@ public record AccessLevel(Session session) implements Level {
         var token = session.api()
                 .post("/v1/access/grant", Json.object().put("name", arguments.text(0)).put("right", right)
                         .putUnlessEmpty("life", arguments.maybe(2).orElse("")))
-                .text("token");
+                .as(TokenGranted.class).token();
         if (arguments.wantsJson()) {
             session.say("token", Json.text(token));
             return;
@@ -85,10 +91,9 @@ public record AccessLevel(Session session) implements Level {
     }
 
     private void certificate(Arguments arguments) {
-        var certificate = access().maybe("certificate").orElseThrow(
+        var certificate = access().as(AccessList.class).certificate().orElseThrow(
                 () -> Refusal.because("the API has no certificate authority until you make the first "
-                        + "token: crm access grant NAME read"))
-                .text();
+                        + "token: crm access grant NAME read"));
         if (arguments.wantsJson()) {
             session.say("certificate", Json.text(certificate));
         } else {
@@ -101,7 +106,8 @@ public record AccessLevel(Session session) implements Level {
                 + "Go on?")) {
             throw Refusal.because("nothing was changed");
         }
-        session.committed(session.api().post("/v1/access/enforce", Json.object()));
+        session.warn(
+                session.api().post("/v1/access/enforce", Json.object()).as(AclsEnforced.class).warnings());
         session.say("ACLs are enforced whenever enable-acl=true");
     }
 }

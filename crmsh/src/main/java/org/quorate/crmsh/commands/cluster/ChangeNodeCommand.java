@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.quorate.codec.ClusterReplies.JoinLine;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.configure.Staging;
@@ -154,8 +155,8 @@ final class ChangeNodeCommand {
         var reply = session.api().tryPost("/v1/cluster/token", Json.object().put("elsewhere", true),
                 INVITE_LIMIT);
         try {
-            var said = session.api().accept(reply);
-            return new Ticket(said.text("host"), said.text("token"));
+            var said = session.api().accept(reply).as(JoinLine.class);
+            return new Ticket(said.host(), said.token());
         } catch (Refusal refusal) {
             throw Refusal.because(String.join("; ", refusal.lines()) + "\n  This node goes on as before. "
                     + "Or " + WITH_TOKEN);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.codec.ClusterReplies.VotersChanged;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -18,6 +19,7 @@ import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.model.Problem;
+import org.quorate.model.text.EnumWords;
 import org.quorate.model.text.IpAddress;
 
 /**
@@ -125,12 +127,12 @@ final class ClusterBootstrap {
         var places = " " + places(here);
         var added = hosts.run(seed, hosts.crm("cluster", "add", "--json", here.name())
                 + (options.has("--arbiter") ? " arbiter" : "") + places).orRefuse();
-        var voter = JsonAt.root(Json.read(added.bytes())).field("awaited").items().getFirst();
+        var voter = JsonAt.root(Json.read(added.bytes())).as(VotersChanged.class).awaited().getFirst();
         try {
             hosts.run(seed,
                     Hosts.program("quorated", "setup", "--join", here.name(), "--number",
-                            Long.toString(voter.whole("number")), "--out", setup.toString(),
-                            voter.text("kind")) + places)
+                            Integer.toString(voter.number()), "--out", setup.toString(),
+                            EnumWords.word(voter.kind())) + places)
                     .orRefuse();
         } catch (Refusal refusal) {
             // Remove the new voter again: while it is awaited, it blocks all other voter changes.

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.quorate.codec.ConfigurationJson;
+import org.quorate.codec.ChangeReplies.Verified;
+import org.quorate.codec.HistoryReplies.PastFencings;
 import org.quorate.codec.Json;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.ExitStatus;
@@ -56,7 +56,8 @@ final class ClusterHealth {
             return;
         }
         session.requireCluster();
-        var status = StatusJson.status(session.api().accept(session.api().tryGet("/v1/status", timeLeft())));
+        var status = session.api().accept(session.api().tryGet("/v1/status", timeLeft()))
+                .as(ClusterStatus.class);
         var outlook = StatusCommand.outlook(session, timeLeft());
         if (outlook.equals(Outlook.LATE)) {
             unchecked.add("failovers");
@@ -84,10 +85,9 @@ final class ClusterHealth {
 
     private void take(String subject, CallResult reply) {
         if (reply instanceof CallResult.Done(var found)) {
-            found.maybe("problems").map(ConfigurationJson::readProblems).orElse(List.of())
-                    .forEach(each -> problems.add(each.toString()));
-            found.maybe("warnings").map(ConfigurationJson::readProblems).orElse(List.of())
-                    .forEach(each -> warnings.add(each.toString()));
+            var verified = found.as(Verified.class);
+            verified.problems().forEach(each -> problems.add(each.toString()));
+            verified.warnings().forEach(each -> warnings.add(each.toString()));
         } else {
             unchecked.add(subject);
         }
@@ -141,10 +141,11 @@ final class ClusterHealth {
                 timeLeft()) instanceof CallResult.Done(var reply))) {
             return List.of();
         }
+        var fencings = reply.as(PastFencings.class).fencings();
         return devices.stream().map(id -> "fence device " + id + ": "
-                + reply.field("fencings").items().stream().filter(each -> each.text("device").equals(id))
-                        .map(each -> "fenced " + each.text("target") + " at "
-                                + TimeWords.local().text(each.field("at").instant()))
+                + fencings.stream().filter(each -> each.device().equals(id))
+                        .map(each -> "fenced " + each.target() + " at "
+                                + TimeWords.local().text(each.at()))
                         .reduce((one, other) -> one + ", and " + other)
                         .orElse("has not fenced a node, as far as this node's history goes; prove it: crm "
                                 + "drill fence NODE"))

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.quorate.codec.ClusterReplies.Departed;
+import org.quorate.codec.ClusterReplies.DepartureEnd;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.hosts.DaemonStarter;
@@ -192,22 +193,28 @@ public final class ClusterLevel implements Level {
                 // It was leaving a moment ago.
                 return new CallResult.Broken(why);
             }
-            if (isLast || !(reply instanceof CallResult.Done(var said))
-                    || !said.text("ended", "left").equals("leaving")) {
+            var leaving = departure(reply).filter(said -> said.ended() == DepartureEnd.LEAVING);
+            if (isLast || leaving.isEmpty()) {
                 return reply;
             }
-            session.say("still leaving: " + String.join("; ", said.list("says", JsonAt::text)));
+            session.say("still leaving: " + String.join("; ", leaving.get().says()));
         }
+    }
+
+    private static Optional<Departed> departure(CallResult reply) {
+        return reply instanceof CallResult.Done(var said)
+                ? Optional.of(said.as(Departed.class))
+                : Optional.empty();
     }
 
     private static void end(Session session, String path, Supplier<Json.Fields> body, Duration limit) {
         var reply = awaitEnd(session, path, body, limit);
-        if (reply instanceof CallResult.Done(var said) && !said.text("ended", "left").equals("left")) {
-            throw Refusal.because((said.text("ended").equals("stays")
+        departure(reply).filter(said -> said.ended() != DepartureEnd.LEFT).ifPresent(said -> {
+            throw Refusal.because((said.ended() == DepartureEnd.STAYS
                     ? "this node stays in the cluster: "
                     : "still leaving after " + Durations.text(limit) + ": ")
-                    + String.join("; ", said.list("says", JsonAt::text)));
-        }
+                    + String.join("; ", said.says()));
+        });
         // The daemon may exit and close the connection before it replies.
         if (!(reply instanceof CallResult.Broken)) {
             session.api().accept(reply);

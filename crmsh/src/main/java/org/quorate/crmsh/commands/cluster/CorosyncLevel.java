@@ -1,7 +1,7 @@
 package org.quorate.crmsh.commands.cluster;
 
 import java.util.List;
-import org.quorate.codec.StatusJson;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.hosts.NodeSettings;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Level;
@@ -61,7 +61,7 @@ public final class CorosyncLevel implements Level {
         var status = session.clusterStatus();
         var quorum = status.quorum();
         if (arguments.wantsJson()) {
-            session.say("quorum", StatusJson.json(quorum));
+            session.say("quorum", Json.mapped(quorum));
             return;
         }
         var nodes = status.nodes();

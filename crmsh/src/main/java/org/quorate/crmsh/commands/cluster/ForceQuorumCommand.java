@@ -1,8 +1,8 @@
 package org.quorate.crmsh.commands.cluster;
 
 import java.time.Duration;
+import org.quorate.codec.ClusterReplies.QuorumForced;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
@@ -15,7 +15,7 @@ record ForceQuorumCommand(Session session) {
 
     /** A script names the cluster as an argument. {@code --force} does not answer for it. */
     void run(Arguments arguments) {
-        session.api().ask(PATH, Json.object()).list("says", JsonAt::text)
+        session.api().ask(PATH, Json.object()).as(QuorumForced.class).says()
                 .forEach(line -> session.screen().errorLine("warning: " + line));
         var name = arguments.size() > 0
                 ? arguments.text(0)
@@ -25,6 +25,6 @@ record ForceQuorumCommand(Session session) {
                                 + "crm cluster force-quorum CLUSTER-NAME"));
         var reply = session.api().postWithin(PATH, Json.object().put("cluster", name), LIMIT);
         session.say("this node is the only voter now");
-        reply.list("says", JsonAt::text).forEach(session::say);
+        reply.as(QuorumForced.class).says().forEach(session::say);
     }
 }

@@ -2,8 +2,8 @@ package org.quorate.crmsh.commands.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import org.quorate.codec.ClusterReplies.KeysRotated;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
@@ -40,15 +40,16 @@ final class KeyCommands {
             session.say(said.value());
             return;
         }
+        var rotated = said.as(KeysRotated.class);
         session.say("the CA, the heartbeat keys and the sealing key are new "
-                + "(generation " + said.count("generation")
+                + "(generation " + rotated.generation()
                 + ")");
-        said.list("restricted", JsonAt::text).forEach(arbiter -> session.say(arbiter + " is a restricted "
+        rotated.restricted().forEach(arbiter -> session.say(arbiter + " is a restricted "
                 + "arbiter"));
-        if (said.count("sealed") > 0) {
-            session.say("sealed again: " + said.count("sealed") + ". Whoever had the old keys may know these "
+        if (rotated.sealed() > 0) {
+            session.say("sealed again: " + rotated.sealed() + ". Whoever had the old keys may know these "
                     + "values; if that matters, change them: crm resource secret");
         }
-        session.warn(said.list("open", open -> new Problem("keys", open.text())));
+        session.warn(rotated.open().stream().map(open -> new Problem("keys", open)).toList());
     }
 }

@@ -3,6 +3,7 @@ package org.quorate.crmsh.commands.cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import org.quorate.codec.ClusterReplies.LinksChanged;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -28,11 +29,11 @@ record LinkCommand(Session session) {
                 && !session.confirms("Each daemon restarts while its resources run on. Go on?")) {
             throw Refusal.because("nothing was done");
         }
-        var said = session.api().post("/v1/cluster/links", request);
-        if (said.flag("needsRestart", false)) {
+        var said = session.api().post("/v1/cluster/links", request).as(LinksChanged.class);
+        if (said.needsRestart()) {
             new ClusterServices(session, ClusterLevel.RESTART_LIMIT).restart(List.of());
         }
-        awaitProof(said.count("links"));
+        awaitProof(said.links());
     }
 
     private static Json.Fields request(Arguments arguments) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.quorate.codec.Json;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.hosts.NodeSettings;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -74,7 +73,7 @@ public final class NodeLevel implements Level {
         var nodes = status.nodes().stream()
                 .filter(node -> arguments.size() == 0 || arguments.has(node.name())).toList();
         if (arguments.wantsJson()) {
-            session.say("nodes", Json.list(nodes, StatusJson::json));
+            session.say("nodes", Json.mapped(nodes));
         } else if (session.isOnFile()) {
             printFromFile(nodes.stream().map(NodeLine::name).toList());
         } else {

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.OutlookJson;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.ExitStatus;
@@ -62,7 +60,7 @@ public final class StatusCommand {
             return;
         }
         var json = session.clusterStatusJson();
-        var status = StatusJson.status(json);
+        var status = json.as(ClusterStatus.class);
         show(json, status, arguments);
         while (arguments.has("--watch")) {
             long revision = status.source().revision();
@@ -74,7 +72,7 @@ public final class StatusCommand {
                 return;
             }
             json = session.api().accept(reply);
-            status = StatusJson.status(json);
+            status = json.as(ClusterStatus.class);
             if (status.source().revision() != revision) {
                 show(json, status, arguments);
             }
@@ -113,7 +111,7 @@ public final class StatusCommand {
 
     static Outlook outlook(Session session, Duration limit) {
         return switch (session.api().tryGet("/v1/outlook", limit)) {
-            case CallResult.Done(var outlook) -> OutlookJson.outlook(outlook);
+            case CallResult.Done(var outlook) -> outlook.as(Outlook.class);
             case CallResult.Broken _ -> Outlook.LATE;
             default -> Outlook.NONE;
         };

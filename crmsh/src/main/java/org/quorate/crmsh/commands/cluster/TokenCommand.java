@@ -1,6 +1,7 @@
 package org.quorate.crmsh.commands.cluster;
 
 import java.util.stream.Stream;
+import org.quorate.codec.ClusterReplies.JoinLine;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -34,16 +35,17 @@ final class TokenCommand {
     }
 
     static void print(Session session, int count, Json.Fields fields) {
-        var made = Stream.generate(() -> session.api().ask("/v1/cluster/token", fields)).limit(count)
+        var made = Stream.generate(() -> session.api().ask("/v1/cluster/token", fields).as(JoinLine.class))
+                .limit(count)
                 .toList();
-        boolean isForArbiter = made.getFirst().flag("arbiter", false);
+        boolean isForArbiter = made.getFirst().isArbiter();
         session.say("Paste " + (count == 1 ? "this line on the" : "one of these lines on each")
                 + (isForArbiter ? " new arbiter:" : " new machine, with --arbiter if it is only to vote:"));
         made.forEach(one -> session.say(
-                "  " + Hosts.line("crm", "cluster", "join", one.text("host"), "--token", one.text("token"))
+                "  " + Hosts.line("crm", "cluster", "join", one.host(), "--token", one.token())
                         + (isForArbiter ? " " + ARBITER : "")));
         session.say("A line works once, "
-                + "until " + TimeWords.local().text(made.getFirst().field("until").instant())
+                + "until " + TimeWords.local().text(made.getFirst().until())
                         .replaceFirst("\\.\\d+$", "")
                 + ". For more: crm cluster token");
     }

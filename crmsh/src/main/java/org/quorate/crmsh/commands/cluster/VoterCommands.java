@@ -5,9 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.codec.ClusterReplies.VotersChanged;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
-import org.quorate.codec.VotersJson;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -61,7 +60,7 @@ final class VoterCommands {
             session.say(said.value());
             return;
         }
-        awaited(said).ifPresent(voter -> {
+        awaited(said.as(VotersChanged.class)).ifPresent(voter -> {
             session.say("voter " + voter.number() + " of node " + name
                     + " is awaited. Make its keys on the machine where the cluster was set up; DIR is "
                     + "the folder that contains ca:");
@@ -138,7 +137,7 @@ final class VoterCommands {
             request.put("log", places.getFirst())
                     .put("heartbeats", Json.texts(places.subList(1, places.size())));
         }
-        var said = session.api().post(PATH, request);
+        var said = session.api().post(PATH, request).as(VotersChanged.class);
         awaited(said).ifPresent(voter -> {
             session.say("node " + name + " is to return as voter " + voter.number() + ". On " + name + ":");
             if (arguments.size() > 1) {
@@ -147,7 +146,7 @@ final class VoterCommands {
             }
             session.say("  quorated rejoin --number " + voter.number());
             session.say("  crm cluster start");
-            if (said.flag("needsToken", false)) {
+            if (said.needsToken()) {
                 session.say("If /etc/quorate is lost too, let it join again instead. This prints the "
                         + "line to paste there: crm cluster token");
                 return;
@@ -165,8 +164,8 @@ final class VoterCommands {
                 + " --out DIR " + voter.setting();
     }
 
-    private static Optional<Voter> awaited(JsonAt said) {
-        return said.list("awaited", VotersJson::voter).stream().findFirst();
+    private static Optional<Voter> awaited(VotersChanged said) {
+        return said.awaited().stream().findFirst();
     }
 
     /** Describes the voter change in progress; empty if there is none. */

@@ -9,6 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.quorate.codec.ClusterReplies.WitnessRemoved;
+import org.quorate.codec.ClusterReplies.WitnessShown;
+import org.quorate.codec.ClusterReplies.WitnessedNode;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -49,12 +52,17 @@ record WitnessCommand(Session session) {
         if (arguments.wantsJson()) {
             session.say(said.value());
         } else {
-            (verb.equals("remove") ? removed(said) : described(said, verb.equals("add")))
-                    .forEach(session::say);
+            (verb.equals("remove")
+                    ? removed(said.as(WitnessRemoved.class))
+                    : described(said.as(WitnessShown.class), verb.equals("add"))).forEach(session::say);
         }
-        if (said.list("nodes", node -> node.has("trouble")).contains(true) || !said.flag("quorate", true)) {
+        if (!verb.equals("remove") && !isSound(said.as(WitnessShown.class))) {
             throw Refusal.alreadyPrinted(ExitStatus.REFUSED);
         }
+    }
+
+    private static boolean isSound(WitnessShown witness) {
+        return witness.isQuorate() && witness.nodes().stream().allMatch(node -> node.trouble().isEmpty());
     }
 
     private JsonAt add(Arguments arguments) {
@@ -125,32 +133,32 @@ record WitnessCommand(Session session) {
         }
     }
 
-    private static List<String> removed(JsonAt said) {
-        var lines = new ArrayList<>(List.of(said.flag("unnecessary", false)
+    private static List<String> removed(WitnessRemoved said) {
+        var lines = new ArrayList<>(List.of(said.isUnnecessary()
                 ? "the cluster has no witness"
                 : "the witness is removed; see what the cluster survives now: crm survive"));
-        lines.addAll(said.list("submitted",
-                node -> node.text() + " has not withdrawn from the witness yet, so keep the disk or "
+        said.submitted().forEach(
+                node -> lines.add(node + " has not withdrawn from the witness yet, so keep the disk or "
                         + "object available until it has"));
         return lines;
     }
 
-    private static List<String> described(JsonAt said, boolean isNew) {
-        if (!said.has("place")) {
+    private static List<String> described(WitnessShown said, boolean isNew) {
+        if (said.place().isEmpty()) {
             return List.of("the cluster has no witness; see: crm help cluster witness");
         }
-        var lines = new ArrayList<>(List.of("witness: " + said.text("place")));
-        if (!said.flag("quorate", false)) {
+        var lines = new ArrayList<>(List.of("witness: " + said.place().get()));
+        if (!said.isQuorate()) {
             lines.add("this node has no quorum, so the following may be out of date");
         }
-        var nodes = said.field("nodes").items();
-        nodes.forEach(node -> lines.add("  " + node.text("node") + ": " + standing(node)));
-        if (isNew && nodes.stream().allMatch(node -> node.flag("submitted", false) && !node.has("trouble"))) {
+        var nodes = said.nodes();
+        nodes.forEach(node -> lines.add("  " + node.node() + ": " + standing(node)));
+        if (isNew && nodes.stream().allMatch(node -> node.submitted() && node.trouble().isEmpty())) {
             lines.addAll(List.of(
                     "The data now survives the loss of one node, of the network "
                             + "between the nodes, or of the witness.",
                     "Limit: a node that loses both the cluster and the witness for "
-                            + seconds(nodes.stream().map(node -> node.field("outlasts").duration())
+                            + seconds(nodes.stream().flatMap(node -> node.outlasts().stream())
                                     .min(Duration::compareTo).orElseThrow())
                             + " is reset. If the whole network fails, that happens to every node. Reach "
                             + "the witness by "
@@ -163,16 +171,19 @@ record WitnessCommand(Session session) {
         return List.copyOf(lines);
     }
 
-    private static String standing(JsonAt node) {
-        if (!node.flag("online", false)) {
+    private static String standing(WitnessedNode node) {
+        if (!node.isOnline()) {
             return "is offline";
         }
-        return node.maybe("trouble").map(JsonAt::text).orElseGet(() -> node.flag("submitted", false)
-                ? "has submitted; it is taken over " + seconds(node.field("fencedAfter").duration())
+        if (!node.trouble().isEmpty()) {
+            return node.trouble();
+        }
+        return node.submitted()
+                ? "has submitted; it is taken over " + seconds(node.fencedAfter().orElseThrow())
                         + " after it falls silent"
                 : "has not submitted to the witness, so the witness cannot fence it. Either the node is "
                         + "alone, leaving or in maintenance, or it is a virtual machine with a fence device, "
-                        + "or the witness is stopped or missing from its fencing levels");
+                        + "or the witness is stopped or missing from its fencing levels";
     }
 
     private static String seconds(Duration time) {

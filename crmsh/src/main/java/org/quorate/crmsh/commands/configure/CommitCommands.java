@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.quorate.codec.ChangeReplies.Verified;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Keywords;
@@ -44,9 +44,10 @@ final class CommitCommands {
         var reply = asked instanceof CallResult.Refused(var status, _) && status == FORBIDDEN
                 ? session.api().ask("/v1/verify", changes())
                 : session.api().accept(asked);
-        session.warn(problems(reply, "warnings"));
+        var verified = reply.as(Verified.class);
+        session.warn(verified.warnings());
         session.warn(Lint.findings(staging.now(), LintCommand.MACHINE));
-        refuseProblems(reply);
+        refuseProblems(verified);
     }
 
     private Json.Fields changes() {
@@ -56,14 +57,9 @@ final class CommitCommands {
                 : Json.object();
     }
 
-    private static List<Problem> problems(JsonAt reply, String field) {
-        return reply.maybe(field).map(ConfigurationJson::readProblems).orElse(List.of());
-    }
-
-    private static void refuseProblems(JsonAt reply) {
-        var problems = problems(reply, "problems");
-        if (!problems.isEmpty()) {
-            throw Refusal.of(problems);
+    private static void refuseProblems(Verified verified) {
+        if (!verified.problems().isEmpty()) {
+            throw Refusal.of(verified.problems());
         }
     }
 
@@ -101,9 +97,9 @@ final class CommitCommands {
     }
 
     private void confirm() {
-        var reply = session.api().ask("/v1/verify", changes());
+        var reply = session.api().ask("/v1/verify", changes()).as(Verified.class);
         refuseProblems(reply);
-        var warnings = problems(reply, "warnings");
+        var warnings = reply.warnings();
         session.warn(warnings);
         if ((staging.announce() || !warnings.isEmpty())
                 && !session.confirms("Do you still want to commit?")) {

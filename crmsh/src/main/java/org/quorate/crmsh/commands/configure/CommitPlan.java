@@ -1,7 +1,10 @@
 package org.quorate.crmsh.commands.configure;
 
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.quorate.codec.ChangeReplies.Planned;
+import org.quorate.codec.ChangeReplies.ResourceEffect;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.CallResult;
@@ -11,6 +14,7 @@ import org.quorate.model.Constraint;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
 import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.text.Durations;
 
 /** Prints how a commit will affect running resources, and which dependent objects it will delete. */
 final class CommitPlan {
@@ -24,18 +28,19 @@ final class CommitPlan {
     static boolean tell(Session session, Workspace workspace) {
         tellDeleted(session, workspace);
         if (!(session.api().tryAsk("/v1/plan", Json.object().put("edits",
-                ConfigurationJson.editsJson(workspace.edits()))) instanceof CallResult.Done(var plan))) {
+                ConfigurationJson.editsJson(workspace.edits()))) instanceof CallResult.Done(var reply))) {
             return false;
         }
-        plan.maybe("unforeseen")
-                .ifPresent(why -> session.screen().errorLine("plan: not available, because " + why.text()));
-        var effects = plan.list("effects", each -> each);
-        effects.forEach(effect -> session.screen().errorLine("plan: " + effect.text("resource") + ": "
-                + String.join(", ",
-                        effect.list("steps", step -> step.text("does") + " on " + step.text("node")))
-                + effect.maybe("interruption").map(time -> "; interrupted for about " + time.text())
+        var plan = reply.as(Planned.class);
+        plan.unforeseen()
+                .ifPresent(why -> session.screen().errorLine("plan: not available, because " + why));
+        var effects = plan.effects().orElse(List.of());
+        effects.forEach(effect -> session.screen().errorLine("plan: " + effect.resource() + ": "
+                + effect.steps().stream().map(step -> step.does() + " on " + step.node())
+                        .collect(Collectors.joining(", "))
+                + effect.interruption().map(time -> "; interrupted for about " + Durations.text(time))
                         .orElse("")));
-        return plan.has("unforeseen") || effects.stream().anyMatch(effect -> effect.flag("noticed", false));
+        return plan.unforeseen().isPresent() || effects.stream().anyMatch(ResourceEffect::isNoticed);
     }
 
     private static void tellDeleted(Session session, Workspace workspace) {

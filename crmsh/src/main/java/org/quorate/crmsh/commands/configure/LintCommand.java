@@ -52,7 +52,7 @@ public final class LintCommand {
                 ? Lint.findings(Workspace.read(session).configuration(), MACHINE)
                 : ofFile(arguments.text(0));
         if (arguments.wantsJson()) {
-            session.say("problems", ConfigurationJson.problems(findings));
+            session.say("problems", Json.mapped(findings));
         } else {
             findings.forEach(finding -> session.say(finding.toString()));
         }

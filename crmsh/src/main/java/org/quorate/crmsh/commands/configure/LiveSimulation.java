@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.RehearsalReplies.Simulated;
 import org.quorate.codec.SimulationJson;
 import org.quorate.codec.WhatIfJson;
 import org.quorate.crmsh.commands.session.Session;
@@ -16,7 +17,7 @@ import org.quorate.model.text.Printable;
 import org.quorate.policy.Plan;
 
 /** A simulation that the daemon has made with the scheduler that decides. */
-record LiveSimulation(Session session, SimulateOptions options, JsonAt reply) {
+record LiveSimulation(Session session, SimulateOptions options, Simulated reply) {
 
     /** @param configuration what is supposed to replace the cluster's configuration */
     static LiveSimulation ask(Session session, SimulateOptions options,
@@ -28,33 +29,34 @@ record LiveSimulation(Session session, SimulateOptions options, JsonAt reply) {
         options.date().ifPresent(date -> request.put("date", date.toString()));
         configuration.ifPresent(one -> request.put("configuration", ConfigurationJson.json(one)));
         return new LiveSimulation(session, options,
-                session.api().onCluster(() -> session.api().ask("/v1/simulate", request)));
+                session.api().onCluster(() -> session.api().ask("/v1/simulate", request))
+                        .as(Simulated.class));
     }
 
     /** The steps alone. */
     Plan plan() {
-        return new Plan(SimulationJson.steps(reply.field("simulation")), List.of(), List.of());
+        return new Plan(SimulationJson.steps(JsonAt.root(reply.simulation())), List.of(), List.of());
     }
 
     String cib() {
-        return reply.text("cib");
+        return reply.cib();
     }
 
     List<String> capacities() {
-        return reply.list("capacities", JsonAt::text);
+        return reply.capacities();
     }
 
     void print() {
-        reply.field("simulation").list("warnings", JsonAt::text)
+        SimulationJson.warnings(JsonAt.root(reply.simulation()))
                 .forEach(warning -> session.screen().errorLine("warning: " + Printable.line(warning)));
         if (options.output().format() == Format.JSON) {
-            session.say(reply.field("simulation").value());
+            session.say(reply.simulation());
             return;
         }
-        reply.list("lines", JsonAt::text).forEach(session::say);
+        reply.lines().forEach(session::say);
         if (options.output().scores() == Scores.SHOWN) {
             session.say("\nScores:");
-            reply.list("scores", JsonAt::text).forEach(line -> session.say("  " + line));
+            reply.scores().orElse(List.of()).forEach(line -> session.say("  " + line));
         }
     }
 }

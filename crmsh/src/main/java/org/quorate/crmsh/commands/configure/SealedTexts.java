@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import org.quorate.codec.ChangeReplies.SecretTexts;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -33,7 +34,7 @@ public record SealedTexts(Session session) {
     /** The value of each sealed text. */
     public SortedMap<String, String> opened(Configuration configuration) {
         return session.api().onCluster(() -> session.api().ask(CALL,
-                Json.object().put("open", Json.texts(texts(configuration))))).texts("opened");
+                Json.object().put("open", Json.texts(texts(configuration))))).as(SecretTexts.class).opened();
     }
 
     /** A parameter that has its value already keeps its text. Another text would restart the resource. */
@@ -43,7 +44,7 @@ public record SealedTexts(Session session) {
                 .toList();
         var fresh = session.api().ask(CALL, Json.object().put("seal",
                 Json.texts(places.stream().map(place -> values.getOrDefault(place.value(), "")).toList())))
-                .list("sealed", JsonAt::text).iterator();
+                .as(SecretTexts.class).sealed().iterator();
         var known = SealedValues.of(present);
         var json = ConfigurationJson.json(saved).line();
         for (var place : places) {
@@ -66,7 +67,7 @@ public record SealedTexts(Session session) {
                         Json.texts(texts(loaded)))) instanceof CallResult.Done(var reply))) {
             return List.of();
         }
-        var texts = reply.list("foreign", JsonAt::text);
+        var texts = reply.as(SecretTexts.class).foreign();
         var foreign = SealedValues.of(loaded).stream().filter(place -> texts.contains(place.value()))
                 .toList();
         boolean isForced = session.options().has(ShellOptions.Flag.FORCE);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import org.quorate.codec.ChangeReplies.Version;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
@@ -38,7 +39,7 @@ public record AtCommand(Session session, Subshell subshell) {
         if (!below.isEmpty()) {
             complete(words, 1, below);
         }
-        long version = PastQueries.get(session, "cib?at=" + at).whole("version");
+        long version = PastQueries.get(session, "cib?at=" + at).as(Version.class).version();
         session.screen()
                 .errorLine("as of " + TimeWords.local().text(at) + ", configuration " + version + ":");
         subshell.run(cluster -> new PastApi(cluster, "at=" + at), words);

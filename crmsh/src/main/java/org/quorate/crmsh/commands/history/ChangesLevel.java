@@ -3,6 +3,7 @@ package org.quorate.crmsh.commands.history;
 import java.util.List;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastCommits;
 import org.quorate.codec.Json;
 import org.quorate.codec.Reversal;
 import org.quorate.crmsh.commands.configure.Staging;
@@ -47,7 +48,7 @@ public final class ChangesLevel implements Level {
 
     /** Newest first. */
     private List<ConfigurationVersion> versions() {
-        return PastQueries.get(session, "changes").list("changes", HistoryJson::version);
+        return PastQueries.get(session, "changes").as(PastCommits.class).changes();
     }
 
     private Configuration content(long version) {

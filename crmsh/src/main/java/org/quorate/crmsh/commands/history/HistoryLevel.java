@@ -10,8 +10,10 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastCommits;
+import org.quorate.codec.HistoryReplies.PastIncident;
+import org.quorate.codec.HistoryReplies.PastIncidents;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Level;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -21,6 +23,7 @@ import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.crmsh.history.HistoryText;
 import org.quorate.crmsh.history.LogExcerpt;
 import org.quorate.crmsh.history.TimeWords;
+import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.model.Problem;
 import org.quorate.model.text.Suggestion;
@@ -85,7 +88,7 @@ public final class HistoryLevel implements Level {
 
     private void listIncidents(Arguments arguments) {
         if (arguments.wantsJson()) {
-            session.say("incidents", Json.list(incidents(), JsonAt::value));
+            session.say("incidents", Json.mapped(incidents()));
         } else {
             scope.print(incidents().stream().map(new HistoryText(TimeWords.local())::summary));
         }
@@ -126,7 +129,7 @@ public final class HistoryLevel implements Level {
     /** The current and deleted resources that match these names or {@code *} patterns. */
     private List<String> matching(List<String> names) {
         var known = new TreeSet<>(resources());
-        scope.get("changes").list("changes", HistoryJson::version)
+        scope.get("changes").as(PastCommits.class).changes()
                 .forEach(each -> known.addAll(each.objects()));
         var ids = new ArrayList<String>();
         for (var name : names) {
@@ -140,14 +143,14 @@ public final class HistoryLevel implements Level {
         return ids;
     }
 
-    private List<JsonAt> incidents() {
-        return scope.get("incidents?" + scope.frame()).field("incidents").items();
+    private List<PastIncident> incidents() {
+        return scope.get("incidents?" + scope.frame()).as(PastIncidents.class).incidents();
     }
 
     private void incident(Arguments arguments) {
         var number = arguments.maybe(0)
                 .map(word -> PastQueries.number(word, "an incident; see: crm history incidents"))
-                .or(() -> incidents().reversed().stream().findFirst().map(last -> last.whole("number")));
+                .or(() -> incidents().reversed().stream().findFirst().map(PastIncident::number));
         if (number.isEmpty() && arguments.wantsJson()) {
             session.say("incidents", Json.texts(List.of()));
             return;
@@ -157,12 +160,12 @@ public final class HistoryLevel implements Level {
             session.say("no incident is recorded");
             return;
         }
-        var found = scope.get("incidents?number=" + number.get()).field("incidents").items();
+        var found = scope.get("incidents?number=" + number.get()).as(PastIncidents.class).incidents();
         if (found.isEmpty() || number.get() == 0) {
             throw Refusal.because("there is no incident " + number.get() + "; see: crm history incidents");
         }
         if (arguments.wantsJson()) {
-            session.say("incidents", Json.list(found, JsonAt::value));
+            session.say("incidents", Json.mapped(found));
         } else {
             new HistoryText(TimeWords.local()).page(found.getFirst()).forEach(session::sayConfiguration);
         }
@@ -207,26 +210,27 @@ public final class HistoryLevel implements Level {
         }
         var files = new NodeFiles(session,
                 ReportOptions.read(List.of("-f", scope.from().toString(), "-t", scope.until().toString())));
-        var found = node.equals(scope.present("status").text("node")) ? files.local() : files.of(node);
-        if (!found.texts("files").containsKey(NodeFiles.LOG)) {
-            throw new IOException(String.join("; ", found.list("missing", JsonAt::text)));
+        var found = node.equals(scope.status().source().node()) ? files.local() : files.of(node);
+        if (!found.files().containsKey(NodeFiles.LOG)) {
+            throw new IOException(String.join("; ", found.missing()));
         }
-        return found.field("files").text(NodeFiles.LOG);
+        return found.files().getOrDefault(NodeFiles.LOG, "");
     }
 
     private void info(Arguments arguments) {
         var events = scope.events(scope.frame());
         var facts = new LinkedHashMap<String, String>();
-        facts.put("Source", scope.source() + ", as " + scope.present("status").text("node") + " recorded it");
+        facts.put("Source", scope.source() + ", as " + scope.status().source().node() + " recorded it");
         facts.put("Period", range(events.stream().map(event -> TimeWords.local().text(event.at())).toList()));
         facts.put("Nodes", String.join(" ", scope.nodes()));
         facts.put("Resources", String.join(" ", resources()));
         facts.put("Transitions",
                 range(events.stream().filter(event -> event.kind() == HistoryEvent.Kind.TRANSITION)
                         .map(HistoryEvent::transition).toList()));
-        facts.put("Incidents", range(incidents().stream().map(each -> each.whole("number")).toList()));
+        facts.put("Incidents", range(incidents().stream().map(PastIncident::number).toList()));
         facts.put("Versions",
-                range(scope.get("changes").list("changes", each -> each.whole("version")).reversed()));
+                range(scope.get("changes").as(PastCommits.class).changes().reversed().stream()
+                        .map(ConfigurationVersion::version).toList()));
         if (arguments.wantsJson()) {
             var fields = Json.object();
             facts.forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value));

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastEvents;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -22,6 +22,7 @@ import org.quorate.crmsh.history.SavedReport;
 import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.HistoryEvent;
 import org.quorate.model.text.Suggestion;
+import org.quorate.status.ClusterStatus;
 
 /** The scope of {@code crm history}: the source, the time frame, the nodes and the level of detail. */
 final class HistoryScope {
@@ -105,7 +106,11 @@ final class HistoryScope {
     }
 
     List<String> allNodes() {
-        return present("status").list("nodes", node -> node.text("node"));
+        return status().nodeNames();
+    }
+
+    ClusterStatus status() {
+        return present("status").as(ClusterStatus.class);
     }
 
     /** Asks the source for {@code /v1/history/CALL}. */
@@ -121,12 +126,12 @@ final class HistoryScope {
 
     /** The events that match a query, at the current level of detail. */
     List<HistoryEvent> events(String query) {
-        var reply = get("events?detail=" + detail + query);
-        if (reply.whole("omitted") > 0) {
-            session.screen().errorLine("warning: " + reply.whole("omitted")
+        var reply = get("events?detail=" + detail + query).as(PastEvents.class);
+        if (reply.omitted() > 0) {
+            session.screen().errorLine("warning: " + reply.omitted()
                     + " older events are left out; choose a shorter time frame to see them");
         }
-        return reply.list("events", HistoryJson::event);
+        return reply.events();
     }
 
     /** The time frame as URL query parameters. */

@@ -6,28 +6,29 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.hosts.Errands;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.history.LogExcerpt;
+import org.quorate.status.ClusterStatus;
 
-/**
- * Collects one node's own files for a report: its log, its settings and its view of the cluster. The result
- * is a JSON object: {@code files} holds them by name, and {@code missing} explains any absent ones.
- */
+/** Collects one node's own files for a report: its log, its settings and its view of the cluster. */
 record NodeFiles(Session session, ReportOptions options) {
 
     static final String LOG = "quorated.log";
 
-    JsonAt local() {
+    /** The files by name, and why any are absent. One node prints this for another. */
+    record Found(SortedMap<String, String> files, List<String> missing) {}
+
+    Found local() {
         var files = new TreeMap<String, String>();
         var missing = new ArrayList<String>();
         var sources = new TreeMap<>(
@@ -36,7 +37,7 @@ record NodeFiles(Session session, ReportOptions options) {
                 .forEach(name -> sources.put("extra-" + name.replaceAll("[^\\w.-]", "_"), Path.of(name)));
         if (session.api().tryGet("/v1/status", PastQueries.LIMIT) instanceof CallResult.Done(var status)) {
             files.put("status.txt", PastQueries.status(status) + "\n");
-            var log = StatusJson.status(status).source().logFile();
+            var log = status.as(ClusterStatus.class).source().logFile();
             if (!log.isEmpty()) {
                 sources.put(LOG, Path.of(log));
             }
@@ -56,12 +57,11 @@ record NodeFiles(Session session, ReportOptions options) {
                 missing.add(String.valueOf(e.getMessage()));
             }
         });
-        return JsonAt.root(
-                Json.object().put("files", Json.texts(files)).put("missing", Json.texts(missing)).done());
+        return new Found(files, missing);
     }
 
     /** Collects the files of another node. An option for ssh asks for that way. */
-    JsonAt of(String node) throws IOException {
+    Found of(String node) throws IOException {
         var words = new ArrayList<>(List.of("report", ReportOptions.NODE_FILES, "-f",
                 options.from().toString(), "-t", options.until().toString()));
         for (var option : List.of("-E", "-e")) {
@@ -84,7 +84,7 @@ record NodeFiles(Session session, ReportOptions options) {
             throw new IOException("ssh exited with " + finished.exit() + ": " + finished.error().strip());
         }
         try {
-            return JsonAt.root(Json.read(finished.bytes()));
+            return JsonAt.root(Json.read(finished.bytes())).as(Found.class);
         } catch (CodecException e) {
             throw new IOException("its answer is not understood: " + e.getMessage(), e);
         }

@@ -11,7 +11,6 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.history.TimeWords;
@@ -20,6 +19,7 @@ import org.quorate.display.Viewport;
 import org.quorate.language.Printer;
 import org.quorate.language.TextDiff;
 import org.quorate.model.Configuration;
+import org.quorate.status.ClusterStatus;
 
 /** Shared code of the history commands: calls to the daemon, and parsing of times and numbers. */
 final class PastQueries {
@@ -47,7 +47,7 @@ final class PastQueries {
     /** The page of {@code crm status}, without colours. */
     static String status(JsonAt status) {
         return new StatusView(Viewport.PLAIN)
-                .render(StatusJson.status(status));
+                .render(status.as(ClusterStatus.class));
     }
 
     static Instant time(String word) {

@@ -13,7 +13,12 @@ import org.quorate.cib.ConfigurationCib;
 import org.quorate.cib.Element;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastAction;
+import org.quorate.codec.HistoryReplies.PastEvents;
+import org.quorate.codec.HistoryReplies.PastGraph;
+import org.quorate.codec.HistoryReplies.PastNodeStates;
 import org.quorate.codec.Json;
+import org.quorate.codec.QueryReplies.Explained;
 import org.quorate.crmsh.client.ShadowCibs;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -136,7 +141,7 @@ record PastTransitions(Session session, HistoryScope scope) {
     private void show(HistoryEvent adoption, List<String> options) {
         var query = "&transition=" + adoption.transition();
         var events = options.stream().anyMatch(word -> word.startsWith("v"))
-                ? scope.get("events?detail=1" + query).list("events", HistoryJson::event)
+                ? scope.get("events?detail=1" + query).as(PastEvents.class).events()
                 : scope.events(query);
         scope.print(events);
         if (options.contains("scores") || options.contains("utilization")) {
@@ -146,22 +151,22 @@ record PastTransitions(Session session, HistoryScope scope) {
     }
 
     private void scores(HistoryEvent adoption, String id) {
-        for (var node : scope.get("why?index=" + (adoption.index() - 1) + "&resource=" + id).field("nodes")
-                .items()) {
-            session.say(id + " on " + node.text("node") + ": score " + node.text("score")
-                    + String.join("", node.list("parts", part -> "; " + part.text("why"))));
+        for (var node : scope.get("why?index=" + (adoption.index() - 1) + "&resource=" + id)
+                .as(Explained.class).nodes()) {
+            session.say(id + " on " + node.node() + ": score " + node.score()
+                    + node.parts().stream().map(part -> "; " + part.why()).collect(Collectors.joining()));
         }
     }
 
     private PlanGraph graph(HistoryEvent adoption) {
-        var actions = scope.get("graph?index=" + adoption.index()).field("actions").items();
-        var ids = actions.stream().map(action -> action.text("action")).toList();
+        var actions = scope.get("graph?index=" + adoption.index()).as(PastGraph.class).actions();
+        var ids = actions.stream().map(PastAction::action).toList();
         var boxes = new ArrayList<PlanGraph.Box>();
         var edges = new ArrayList<PlanGraph.Edge>();
         for (var action : actions) {
             int id = boxes.size();
-            boxes.add(new PlanGraph.Box(id, action.text("text"), PlanGraph.Kind.ACTION));
-            edges.addAll(action.list("after", first -> new PlanGraph.Edge(ids.indexOf(first.text()), id)));
+            boxes.add(new PlanGraph.Box(id, action.text(), PlanGraph.Kind.ACTION));
+            action.after().forEach(first -> edges.add(new PlanGraph.Edge(ids.indexOf(first), id)));
         }
         return new PlanGraph(boxes, edges);
     }
@@ -169,8 +174,9 @@ record PastTransitions(Session session, HistoryScope scope) {
     /** A report of an earlier release has no node states. */
     private Element status(HistoryEvent adoption) {
         try {
-            return CibXml.readElement(scope.get("node-states?index=" + adoption.index()).text("xml")
-                    .getBytes(StandardCharsets.UTF_8));
+            return CibXml.readElement(
+                    scope.get("node-states?index=" + adoption.index()).as(PastNodeStates.class).xml()
+                            .getBytes(StandardCharsets.UTF_8));
         } catch (Refusal refusal) {
             session.screen().errorLine("warning: only the configuration is "
                     + "saved: " + refusal.lines().getFirst());

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.function.Supplier;
+import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
@@ -24,7 +25,7 @@ public record ReportCommand(Session session) {
         return ShellCommand.of("report", "[<option> ...] [<dest>]", ShellCommand.Arity.ANY, arguments -> {
             var options = ReportOptions.read(arguments.texts());
             if (options.has(ReportOptions.NODE_FILES)) {
-                session.say(new NodeFiles(session, options).local().value());
+                session.say(Json.mapped(new NodeFiles(session, options).local()));
             } else {
                 save(options, () -> new ReportContents(session, options).collect());
             }

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import org.quorate.agent.AgentMetadata;
 import org.quorate.cib.ConfigurationCib;
 import org.quorate.codec.CibXml;
-import org.quorate.codec.HistoryJson;
+import org.quorate.codec.HistoryReplies.PastCommits;
+import org.quorate.codec.HistoryReplies.PastEvents;
+import org.quorate.codec.HistoryReplies.PastIncident;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
 import org.quorate.crmsh.client.CallResult;
@@ -30,6 +32,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.Secrets;
 import org.quorate.model.text.Suggestion;
+import org.quorate.status.ClusterStatus;
 
 /** Collects the files of a report. Unavailable data causes a warning and is listed in the description. */
 public final class ReportContents {
@@ -57,7 +60,7 @@ public final class ReportContents {
     public SortedMap<String, String> collect() {
         var patterns = options.words("-p").stream().map(PastQueries::pattern).toList();
         ask(STATUS, "");
-        var self = reply(STATUS).map(status -> status.text("node")).orElse("local");
+        var self = status().map(status -> status.source().node()).orElse("local");
         var nodes = nodes(self);
         if (reply(STATUS).isPresent()) {
             askDaemon();
@@ -75,7 +78,7 @@ public final class ReportContents {
         missing.replaceAll(redaction::of);
         missing.forEach(why -> session.screen().errorLine("warning: not in the report: " + why));
         put(SavedReport.DESCRIPTION, Stream.concat(Stream.of("Quorate cluster report. Times are in UTC.",
-                "Version: " + reply(STATUS).map(status -> status.text("version", "")).orElse("unknown"),
+                "Version: " + status().map(status -> status.source().version()).orElse("unknown"),
                 "Made on: " + self, "From: " + options.from(), "To: " + options.until(),
                 "Secrets are replaced by " + Secrets.MASK, "Examine it with: crm -H REPORT history"),
                 missing.stream().map(why -> "Missing: " + why)));
@@ -84,7 +87,7 @@ public final class ReportContents {
 
     private List<String> nodes(String self) {
         var named = options.words("-n");
-        var all = reply(STATUS).map(status -> status.list("nodes", node -> node.text("node")));
+        var all = status().map(ClusterStatus::nodeNames);
         for (var name : named) {
             if (!NodeName.isValid(name) || !all.orElse(named).contains(name)) {
                 throw Refusal.because(
@@ -110,11 +113,15 @@ public final class ReportContents {
         return Optional.ofNullable(replies.get(call));
     }
 
+    private Optional<ClusterStatus> status() {
+        return reply(STATUS).map(reply -> reply.as(ClusterStatus.class));
+    }
+
     private void askDaemon() {
         ask(CIB, "");
         ask(CHANGES, "");
         ask(EVENTS, "?detail=1&since=" + options.from() + "&until=" + options.until());
-        reply(EVENTS).map(reply -> reply.whole("omitted")).filter(count -> count > 0)
+        reply(EVENTS).map(reply -> reply.as(PastEvents.class).omitted()).filter(count -> count > 0)
                 .ifPresent(count -> missing.add(count + " older events; choose a shorter time frame"));
         if (options.has("-Q")) {
             return;
@@ -131,11 +138,11 @@ public final class ReportContents {
     }
 
     private List<HistoryEvent> events() {
-        return reply(EVENTS).map(reply -> reply.list("events", HistoryJson::event)).orElse(List.of());
+        return reply(EVENTS).map(reply -> reply.as(PastEvents.class).events()).orElse(List.of());
     }
 
     private List<ConfigurationVersion> versions() {
-        return reply(CHANGES).map(reply -> reply.list("changes", HistoryJson::version)).orElse(List.of());
+        return reply(CHANGES).map(reply -> reply.as(PastCommits.class).changes()).orElse(List.of());
     }
 
     /** The parameters that an agent's metadata marks as private. */
@@ -165,7 +172,7 @@ public final class ReportContents {
         var events = events();
         var pages = new TreeMap<Long, String>();
         Incidents.read((_, reader) -> events.forEach(reader), incident -> pages.put(incident.number(),
-                String.join("\n", text.page(JsonAt.root(HistoryJson.page(incident).done()))) + "\n"));
+                String.join("\n", text.page(PastIncident.whole(incident))) + "\n"));
         put("incidents.txt", pages.reversed().values().stream().limit(MOST_IN_FULL));
     }
 
@@ -180,10 +187,10 @@ public final class ReportContents {
         var source = new NodeFiles(session, options);
         try {
             var found = node.equals(self) ? source.local() : source.of(node);
-            found.texts("files").forEach((name, content) -> files
+            found.files().forEach((name, content) -> files
                     .put("nodes/" + node + "/" + name.replaceAll("^\\.|[^\\w.-]", "_"),
                             redaction.of(content)));
-            missing.addAll(found.list("missing", why -> node + ": " + why.text()));
+            found.missing().forEach(why -> missing.add(node + ": " + why));
         } catch (IOException e) {
             missing.add("the files of " + node + ": " + e.getMessage() + "; run 'crm report -S' there");
         }

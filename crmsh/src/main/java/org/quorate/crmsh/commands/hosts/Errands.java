@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.quorate.codec.ClusterReplies.RemoteOutput;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.commands.session.ApiCalls;
 import org.quorate.crmsh.commands.session.Session;
@@ -20,7 +20,7 @@ public record Errands(Session session, Hosts hosts, Duration limit) {
 
     /** For a command that changes nothing. */
     public Hosts.Finished ask(String node, String... words) {
-        return give(node, words).filter(reply -> reply.has("exit")).map(reply -> finished(node, reply))
+        return give(node, words).flatMap(reply -> finished(node, reply))
                 .orElseGet(() -> hosts.run(node, hosts.crm(words)));
     }
 
@@ -33,12 +33,12 @@ public record Errands(Session session, Hosts hosts, Duration limit) {
             String... words) {
         long deadline = System.nanoTime() + limit.toNanos();
         return give(node, words)
-                .map(reply -> reply.has("exit") ? finished(node, reply) : await(node, outcome, deadline))
+                .map(reply -> finished(node, reply).orElseGet(() -> await(node, outcome, deadline)))
                 .orElseGet(() -> hosts.run(node, hosts.crm(words)));
     }
 
     /** Empty if the node has not got the command. */
-    private Optional<JsonAt> give(String node, String... words) {
+    private Optional<RemoteOutput> give(String node, String... words) {
         if (node.equals(hosts.self())) {
             return Optional.empty();
         }
@@ -49,7 +49,7 @@ public record Errands(Session session, Hosts hosts, Duration limit) {
                 .put("words", Json.texts(List.of(words))).put("wait", Durations.text(wait)), wait);
         return reply instanceof CallResult.Unreachable || reply instanceof CallResult.Refused
                 ? Optional.empty()
-                : Optional.of(session.api().accept(reply));
+                : Optional.of(session.api().accept(reply).as(RemoteOutput.class));
     }
 
     private Hosts.Finished await(String node, Function<ClusterStatus, Optional<String>> outcome,
@@ -64,8 +64,9 @@ public record Errands(Session session, Hosts hosts, Duration limit) {
                         "not done after " + Durations.text(limit) + "; see crm status, and the log there"));
     }
 
-    private static Hosts.Finished finished(String node, JsonAt reply) {
-        return finished(node, reply.count("exit"), reply.text("out"), reply.text("error").strip());
+    private static Optional<Hosts.Finished> finished(String node, RemoteOutput reply) {
+        return reply.exit()
+                .map(exit -> finished(node, exit, reply.out().orElse(""), reply.error().orElse("").strip()));
     }
 
     private static Hosts.Finished finished(String node, int exit, String out, String error) {

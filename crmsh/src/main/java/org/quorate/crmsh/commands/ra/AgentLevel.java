@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentCatalog.Lookup;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -161,7 +160,7 @@ public final class AgentLevel implements Level {
             case "stonithd", "pacemaker-fenced" -> describe(OptionCatalog.FENCE_DEVICE, arguments);
             default -> {
                 if (arguments.wantsJson()) {
-                    session.say(AgentMetadataJson.json(metadata(name)));
+                    session.say(Json.mapped(metadata(name)));
                 } else {
                     AgentText.lines(metadata(name)).forEach(session::say);
                 }

@@ -2,10 +2,13 @@ package org.quorate.crmsh.commands.rehearsal;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.RehearsalReplies.DrillPlan;
+import org.quorate.codec.RehearsalReplies.ServiceFate;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -44,13 +47,14 @@ public record DrillCommand(Session session) {
                 () -> Refusal.usage("there is no drill '" + kind + "'; usage: crm drill " + USAGE));
         var request = Json.object().put("mishap", EnumWords.word(mishap)).put("target",
                 options.words().getLast());
-        var plan = session.api().ask("/v1/drill", request);
+        var reply = session.api().ask("/v1/drill", request);
+        var plan = reply.as(DrillPlan.class);
         if (!arguments.wantsJson()) {
             tell(plan);
         }
         if (!options.has("--check")) {
             if (arguments.wantsJson()) {
-                session.say(plan.value());
+                session.say(reply.value());
             } else {
                 session.say("Nothing was done. To do it, say how a client asks the service: --check "
                         + "http://ADDRESS/, tcp://ADDRESS:PORT, or a command");
@@ -71,58 +75,60 @@ public record DrillCommand(Session session) {
             if (wasLate && !arguments.wantsJson()) {
                 session.say("The daemon was not back in time. A longer grace would give it more.");
             }
-            report(new DrillReport(longest(plan, wasLate ? "lateOutage" : "outage"), check.answers(begun),
+            report(new DrillReport(longest(plan, wasLate ? ServiceFate::lateOutage : ServiceFate::outage),
+                    check.answers(begun),
                     System.nanoTime()),
                     arguments, trouble);
         }
     }
 
     /** Agents write attributes while the operator reads. That matters only if it changes the plan. */
-    private void begin(Json.Fields request, JsonAt confirmed) {
-        var plan = session.api().ask("/v1/drill", request);
+    private void begin(Json.Fields request, DrillPlan confirmed) {
+        var plan = session.api().ask("/v1/drill", request).as(DrillPlan.class);
         if (!consequences(plan).equals(consequences(confirmed))) {
             throw Refusal.because("the cluster has changed, and so has the plan; nothing was done");
         }
-        session.api().post("/v1/drill", request.put("index", plan.whole("index")));
+        session.api().post("/v1/drill", request.put("index", plan.index()));
     }
 
-    private static List<Object> consequences(JsonAt plan) {
-        return List.of(plan.text("node"), plan.text("resource", ""), plan.flag("fenced", false),
-                plan.list("services",
-                        fate -> List.of(fate.text("service"), fate.list("nodes", JsonAt::text),
-                                fate.has("after"),
-                                fate.has("lateOutage"))));
+    private static List<Object> consequences(DrillPlan plan) {
+        return List.of(plan.node(), plan.resource(), plan.isFenced(),
+                plan.services().stream()
+                        .map(fate -> List.of(fate.service(), fate.nodes(),
+                                fate.comeback().after().isPresent(), fate.lateOutage().isPresent()))
+                        .toList());
     }
 
-    private void tell(JsonAt plan) {
-        session.say("Drill: " + plan.text("does") + ".");
-        if (plan.flag("fenced", false)) {
-            session.say("  " + plan.text("node")
+    private void tell(DrillPlan plan) {
+        session.say("Drill: " + plan.does() + ".");
+        if (plan.isFenced()) {
+            session.say("  " + plan.node()
                     + " is really reset or turned off, and returns only if it starts Quorate at boot.");
         }
-        var hit = plan.field("services").items().stream().filter(fate -> fate.has("after")).toList();
-        hit.forEach(fate -> session.say("  " + fate.text("service") + " would serve on "
-                + String.join(", ", fate.list("nodes", JsonAt::text))
-                + "; clients would get no answer for " + Estimate.of(fate, "outage").text()
-                + (fate.flag("fencingUnknown", false) ? " and the fencing" : "")));
+        var hit = plan.services().stream().filter(fate -> fate.comeback().after().isPresent()).toList();
+        hit.forEach(fate -> session.say("  " + fate.service() + " would serve on "
+                + String.join(", ", fate.nodes())
+                + "; clients would get no answer for "
+                + Estimate.of(fate.outage().orElseThrow(), fate.comeback()).text()
+                + (fate.comeback().isFencingUnknown() ? " and the fencing" : "")));
         var graced = graced(plan);
-        graced.forEach(fate -> session.say("  " + fate.text("service")
+        graced.forEach(fate -> session.say("  " + fate.service()
                 + " serves on if the daemon is back within its grace. Otherwise it moves, "
-                + plan.text("node")
+                + plan.node()
                 + " may be fenced or reset, and clients get no answer for about "
-                + Seconds.text(fate.field("lateOutage").duration())));
+                + Seconds.text(fate.lateOutage().orElseThrow())));
         if (hit.isEmpty() && graced.isEmpty()) {
             session.say("  No service would be interrupted.");
         }
     }
 
-    private static List<JsonAt> graced(JsonAt plan) {
-        return plan.field("services").items().stream().filter(fate -> fate.has("lateOutage")).toList();
+    private static List<ServiceFate> graced(DrillPlan plan) {
+        return plan.services().stream().filter(fate -> fate.lateOutage().isPresent()).toList();
     }
 
     /** Whether a service has moved that would have stayed if its daemon had been back in time. */
-    private static boolean wasLate(JsonAt plan, ClusterStatus before, ClusterStatus now) {
-        return graced(plan).stream().map(fate -> fate.text("service"))
+    private static boolean wasLate(DrillPlan plan, ClusterStatus before, ClusterStatus now) {
+        return graced(plan).stream().map(ServiceFate::service)
                 .anyMatch(service -> !places(before, service).containsAll(places(now, service)));
     }
 
@@ -145,14 +151,15 @@ public record DrillCommand(Session session) {
         }
     }
 
-    private static Estimate longest(JsonAt plan, String field) {
-        return plan.field("services").items().stream().filter(fate -> fate.has(field))
-                .map(fate -> Estimate.of(fate, field)).reduce(Estimate.NONE, Estimate::longer);
+    private static Estimate longest(DrillPlan plan, Function<ServiceFate, Optional<Duration>> time) {
+        return plan.services().stream()
+                .flatMap(fate -> time.apply(fate).map(usual -> Estimate.of(usual, fate.comeback())).stream())
+                .reduce(Estimate.NONE, Estimate::longer);
     }
 
     /** Waits until the drill is over. Returns what went wrong; empty if nothing did. */
-    private String watch(ClusterStatus before, JsonAt plan, Mishap mishap, ClientCheck check) {
-        var node = plan.text("node");
+    private String watch(ClusterStatus before, DrillPlan plan, Mishap mishap, ClientCheck check) {
+        var node = plan.node();
         Predicate<ClusterStatus> hasNoticed = now -> mishap == Mishap.SERVICE
                 ? now.transition().id() != before.transition().id()
                 : now.node(node).filter(NodeLine::isUp).flatMap(NodeLine::life)
@@ -161,13 +168,13 @@ public record DrillCommand(Session session) {
                                 .incarnation())
                         .isEmpty();
         if (!await(() -> session.status(ANSWER).filter(hasNoticed).isPresent(),
-                NOTICE.plus(longest(plan, "after").most()))) {
+                NOTICE.plus(longest(plan, fate -> fate.comeback().after()).most()))) {
             return "the cluster has noticed nothing" + (mishap == Mishap.SERVICE
                     ? "; the resource may have no process"
                     : "; see crm status");
         }
         if (!await(() -> session.status(ANSWER).filter(now -> now.transition().isSettled()
-                && (plan.flag("fenced", false) || wasLate(plan, before, now)
+                && (plan.isFenced() || wasLate(plan, before, now)
                         || now.node(node).filter(NodeLine::isUp).isPresent()))
                 .isPresent(), RECOVERY)) {
             return "the cluster has not recovered within " + RECOVERY.toMinutes()

@@ -1,7 +1,7 @@
 package org.quorate.crmsh.commands.rehearsal;
 
 import java.time.Duration;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.RehearsalReplies.Comeback;
 import org.quorate.display.Seconds;
 import org.quorate.model.text.Durations;
 
@@ -10,12 +10,11 @@ record Estimate(Duration least, Duration usual, Duration most) {
 
     static final Estimate NONE = new Estimate(Duration.ZERO, Duration.ZERO, Duration.ZERO);
 
-    /** That field of a service's fate.  */
-    static Estimate of(JsonAt fate, String field) {
-        var usual = fate.field(field).duration();
-        var sooner = fate.maybe("sooner").map(JsonAt::duration).orElse(Duration.ZERO);
-        var later = fate.maybe("later").map(JsonAt::duration).orElse(Duration.ZERO);
-        return new Estimate(Durations.longer(Duration.ZERO, usual.minus(sooner)), usual, usual.plus(later));
+    /** A time of a service's fate, with the range of its comeback. */
+    static Estimate of(Duration usual, Comeback range) {
+        return new Estimate(
+                Durations.longer(Duration.ZERO, usual.minus(range.sooner().orElse(Duration.ZERO))), usual,
+                usual.plus(range.later().orElse(Duration.ZERO)));
     }
 
     /** For a client that needs both services. */

@@ -6,28 +6,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.RehearsalReplies.LossCase;
+import org.quorate.codec.RehearsalReplies.ServiceFate;
+import org.quorate.codec.RehearsalReplies.Survived;
 import org.quorate.display.Paint;
 import org.quorate.display.Paint.Tone;
 import org.quorate.display.Wrapping;
 import org.quorate.model.text.Printable;
 
 /** The reply to {@code /v1/survive} as text. Losses with the same outcome share a row. */
-record SurvivalTable(JsonAt reply) {
+record SurvivalTable(Survived reply) {
 
     private static final int WIDEST = 100;
 
-    private List<JsonAt> cases(int losses) {
-        return reply.field("cases").items().stream()
-                .filter(each -> each.field("lost").items().size() == losses).toList();
+    private List<LossCase> cases(int losses) {
+        return reply.cases().stream()
+                .filter(each -> each.lost().size() == losses).toList();
     }
 
     boolean survivesOne() {
-        return reply.flag("complete", false) && afterOne().noneMatch(fate -> isDown(fate) || fate.has("why"));
+        return reply.isComplete() && afterOne().noneMatch(fate -> isDown(fate) || !fate.why().isEmpty());
     }
 
-    private Stream<JsonAt> afterOne() {
-        return cases(1).stream().flatMap(each -> each.field("services").items().stream());
+    private Stream<ServiceFate> afterOne() {
+        return cases(1).stream().flatMap(each -> each.services().stream());
     }
 
     private String worstOfOne() {
@@ -36,22 +38,22 @@ record SurvivalTable(JsonAt reply) {
                 : "One loss can give a service two owners.";
     }
 
-    private static boolean isDown(JsonAt fate) {
-        return fate.field("nodes").items().isEmpty();
+    private static boolean isDown(ServiceFate fate) {
+        return fate.nodes().isEmpty();
     }
 
     /** Empty if the service is not interrupted. */
-    static Optional<String> words(JsonAt fate) {
+    static Optional<String> words(ServiceFate fate) {
         if (isDown(fate)) {
-            return Optional.of("STAYS DOWN: " + fate.text("why", ""));
+            return Optional.of("STAYS DOWN: " + fate.why());
         }
-        if (fate.has("why")) {
-            return Optional.of("GETS TWO OWNERS: " + fate.text("why"));
+        if (!fate.why().isEmpty()) {
+            return Optional.of("GETS TWO OWNERS: " + fate.why());
         }
-        return fate.maybe("after")
-                .map(_ -> "serves on " + String.join(", ", fate.list("nodes", JsonAt::text))
-                        + " after " + Estimate.of(fate, "after").text()
-                        + (fate.flag("fencingUnknown", false) ? " and the fencing" : ""));
+        return fate.comeback().after()
+                .map(after -> "serves on " + String.join(", ", fate.nodes())
+                        + " after " + Estimate.of(after, fate.comeback()).text()
+                        + (fate.comeback().isFencingUnknown() ? " and the fencing" : ""));
     }
 
     List<String> lines(Paint paint, int width) {
@@ -59,7 +61,7 @@ record SurvivalTable(JsonAt reply) {
         for (int losses = 1; losses <= 2; losses++) {
             var rows = new LinkedHashMap<Map<String, List<String>>, List<String>>();
             cases(losses).forEach(each -> rows.computeIfAbsent(outcome(each), _ -> new ArrayList<>())
-                    .add(String.join(" + ", each.list("lost", JsonAt::text))));
+                    .add(String.join(" + ", each.lost())));
             if (!rows.isEmpty()) {
                 lines.add(paint.as(Tone.STRONG, losses == 1 ? "If one is lost" : "If two are lost"));
                 rows.forEach(
@@ -67,22 +69,22 @@ record SurvivalTable(JsonAt reply) {
                 lines.add("");
             }
         }
-        if (reply.whole("omitted") > 0) {
-            lines.add(reply.whole("omitted") + " more cases are left out, because they would take too long.");
+        if (reply.omitted() > 0) {
+            lines.add(reply.omitted() + " more cases are left out, because they would take too long.");
         }
         lines.add(survivesOne()
                 ? paint.as(Tone.GOOD, "Every service survives any one loss.")
-                : paint.as(Tone.BAD, reply.flag("complete", false)
+                : paint.as(Tone.BAD, reply.isComplete()
                         ? worstOfOne()
                         : "Not every single loss was tried."));
         return lines;
     }
 
     /** The services, by what happens to them. */
-    private static Map<String, List<String>> outcome(JsonAt each) {
+    private static Map<String, List<String>> outcome(LossCase each) {
         var outcome = new LinkedHashMap<String, List<String>>();
-        each.field("services").items().forEach(fate -> words(fate).ifPresent(
-                words -> outcome.computeIfAbsent(words, _ -> new ArrayList<>()).add(fate.text("service"))));
+        each.services().forEach(fate -> words(fate).ifPresent(
+                words -> outcome.computeIfAbsent(words, _ -> new ArrayList<>()).add(fate.service())));
         return outcome;
     }
 

@@ -1,6 +1,7 @@
 package org.quorate.crmsh.commands.rehearsal;
 
 import java.time.Duration;
+import org.quorate.codec.RehearsalReplies.Survived;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.ExitStatus;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -15,7 +16,7 @@ public record SurviveCommand(Session session) {
     public void run(Arguments arguments) {
         var _ = session.clusterStatus();
         var reply = session.api().getWithin("/v1/survive", LIMIT);
-        var table = new SurvivalTable(reply);
+        var table = new SurvivalTable(reply.as(Survived.class));
         if (arguments.wantsJson()) {
             session.say(reply.value());
         } else {

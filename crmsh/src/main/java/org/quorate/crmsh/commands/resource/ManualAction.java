@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.quorate.codec.ChangeReplies.SecretValue;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Arguments;
@@ -93,7 +94,7 @@ final class ManualAction {
                 ? session.api().post("/v1/resource/secret",
                         Json.object().put("resource", primitive.id().value()).put("parameter", name).put("do",
                                 "show"))
-                        .text("value")
+                        .as(SecretValue.class).value()
                 : value;
     }
 

@@ -79,7 +79,7 @@ final class ResourceConstraints {
         earlier.ifPresent(constraint -> session.edit(deleting(List.of(constraint.id()))));
         String node;
         try {
-            node = requests.move(arguments.text(0), wanted.node()).text("to", wanted.node());
+            node = requests.move(arguments.text(0), wanted.node()).to();
         } catch (Refusal refusal) {
             earlier.ifPresent(
                     constraint -> session.edit(List.of(new ConfigurationEdit.PutConstraint(constraint))));

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.ResourceLineJson;
+import org.quorate.codec.QueryReplies.Explained;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.KnownNames;
 import org.quorate.crmsh.commands.session.PacemakerTools;
@@ -44,7 +44,7 @@ public final class ResourceQueries {
 
     void status(Arguments arguments) {
         if (arguments.wantsJson()) {
-            session.say("resources", Json.list(states().within(arguments.texts()), ResourceLineJson::json));
+            session.say("resources", Json.mapped(states().within(arguments.texts())));
         } else if (!session.isOnFile()) {
             states().within(arguments.texts())
                     .forEach(each -> session.say(each.id() + "\t" + description(each)));
@@ -148,8 +148,8 @@ public final class ResourceQueries {
         for (var resource : states().primitives(List.of()).stream().filter(each -> each.agent().isPresent())
                 .toList()) {
             var byNode = new TreeMap<String, String>();
-            session.get("/v1/why?resource=" + id(resource.id())).list("nodes", node -> node)
-                    .forEach(node -> byNode.put(node.text("node"), node.text("score")));
+            session.get("/v1/why?resource=" + id(resource.id())).as(Explained.class).nodes()
+                    .forEach(node -> byNode.put(node.node(), node.score()));
             scores.put(resource.id(), byNode);
         }
         if (arguments.wantsJson()) {
@@ -192,7 +192,7 @@ public final class ResourceQueries {
         if (arguments.wantsJson()) {
             session.say(reply.value());
         } else {
-            reply.list("says", JsonAt::text).forEach(session::say);
+            reply.as(Explained.class).says().forEach(session::say);
         }
     }
 

@@ -1,15 +1,16 @@
 package org.quorate.crmsh.commands.resource;
 
-import java.util.ArrayList;
 import java.util.List;
+import org.quorate.codec.ChangeReplies.RequestEnd;
+import org.quorate.codec.ChangeReplies.Requested;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.KnownNames;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.Workspace;
 import org.quorate.model.text.Durations;
+import org.quorate.model.text.EnumWords;
 
 /** One-off requests to the running cluster: move, restart, cleanup and refresh. Each waits for its result. */
 final class ResourceRequests {
@@ -25,16 +26,16 @@ final class ResourceRequests {
         for (var resource : KnownNames.resources(configuration, arguments.texts())) {
             report(session.api().postWithin("/v1/resource/restart",
                     Json.object().put("resource", resource.value()),
-                    session.options().limit()), "restarted");
+                    session.options().limit()).as(Requested.class));
         }
     }
 
     /** @param node empty for the best other node */
-    JsonAt move(String resource, String node) {
+    Requested move(String resource, String node) {
         var reply = session.api().postWithin("/v1/resource/move",
                 Json.object().put("resource", resource).putUnlessEmpty("to", node),
-                session.options().limit());
-        report(reply, "moved");
+                session.options().limit()).as(Requested.class);
+        report(reply);
         return reply;
     }
 
@@ -46,24 +47,18 @@ final class ResourceRequests {
     }
 
     /** Prints the outcome of a request. Refuses if the request failed or timed out. */
-    private void report(JsonAt reply, String success) {
-        var ended = reply.text("ended");
-        var says = reply.list("says", JsonAt::text);
-        var what = says.isEmpty() ? reply.text("resource", "") + ": " + ended : String.join("; ", says);
-        if (ended.equals(success) || ended.equals("unnecessary")) {
-            var times = new ArrayList<String>();
-            reply.maybe("interruption").map(JsonAt::text)
-                    .ifPresent(time -> times.add("interrupted for " + time));
-            reply.maybe("took").map(JsonAt::text).ifPresent(time -> times.add("took " + time));
-            session.say(what + (times.isEmpty() || ended.equals("unnecessary")
-                    ? ""
-                    : " (" + String.join(", ", times) + ")"));
-            return;
-        }
-        throw Refusal.because(ended.equals("waiting")
-                ? "not done after " + Durations.text(session.options().limit()) + ", still in progress: "
-                        + what
-                : what);
+    private void report(Requested reply) {
+        var what = reply.says().isEmpty()
+                ? reply.resource() + ": " + EnumWords.word(reply.ended())
+                : String.join("; ", reply.says());
+        session.say(switch (reply.ended()) {
+            case MOVED, RESTARTED ->
+                what + reply.took().map(time -> " (took " + Durations.text(time) + ")").orElse("");
+            case UNNECESSARY, ACCEPTED, SETTLED -> what;
+            case FAILED -> throw Refusal.because(what);
+            case WAITING -> throw Refusal.because("not done after "
+                    + Durations.text(session.options().limit()) + ", still in progress: " + what);
+        });
     }
 
     /** crmsh's {@code force} limits the command to the named resource, as is always the case here. */
@@ -75,11 +70,12 @@ final class ResourceRequests {
         var fields = Json.object().put("what", what);
         arguments.maybe(0).ifPresent(resource -> fields.put("resources", Json.texts(List.of(resource))));
         arguments.maybe(1).ifPresent(node -> fields.put("nodes", Json.texts(List.of(node))));
-        var reply = session.api().postWithin("/v1/resource/forget", fields, session.options().limit());
-        if (reply.text("ended", "").equals("waiting")) {
+        var reply = session.api().postWithin("/v1/resource/forget", fields, session.options().limit())
+                .as(Requested.class);
+        if (reply.ended() == RequestEnd.WAITING) {
             throw Refusal.because("not yet settled after " + Durations.text(session.options().limit()) + ": "
-                    + String.join("; ", reply.list("says", JsonAt::text)));
+                    + String.join("; ", reply.says()));
         }
-        reply.list("says", JsonAt::text).forEach(session::say);
+        reply.says().forEach(session::say);
     }
 }

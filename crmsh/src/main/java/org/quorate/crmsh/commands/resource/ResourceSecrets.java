@@ -1,8 +1,9 @@
 package org.quorate.crmsh.commands.resource;
 
 import java.util.List;
+import org.quorate.codec.ChangeReplies.SecretState;
+import org.quorate.codec.ChangeReplies.SecretValue;
 import org.quorate.codec.Json;
-import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
@@ -41,12 +42,12 @@ final class ResourceSecrets {
         }
         var name = arguments.text(2) + " of " + arguments.text(0);
         switch (verb) {
-            case "show" -> printValue(name, reply);
+            case "show" -> printValue(name, reply.as(SecretValue.class));
             case "unstash" -> session.say(name + " is stored in the configuration as plain text");
             case "delete" -> {
                 // A deletion prints nothing.
             }
-            default -> printSealed(name, reply);
+            default -> printSealed(name, reply.as(SecretState.class));
         }
         session.waitIfAsked();
     }
@@ -57,19 +58,19 @@ final class ResourceSecrets {
                 .orElseThrow(() -> Refusal.usage("secret: the value is missing"));
     }
 
-    private void printValue(String name, JsonAt reply) {
-        session.say(reply.text("value"));
-        if (reply.flag("clear", false)) {
+    private void printValue(String name, SecretValue reply) {
+        session.say(reply.value());
+        if (reply.isClear()) {
             session.screen().errorLine("warning: " + name + " is stored in the configuration as plain text");
         }
     }
 
-    private void printSealed(String name, JsonAt reply) {
-        session.say(name + " is sealed; " + String.join(", ", reply.list("have", JsonAt::text))
+    private void printSealed(String name, SecretState reply) {
+        session.say(name + " is sealed; " + String.join(", ", reply.have())
                 + " can read it");
-        reply.list("unsafe", JsonAt::text)
+        reply.unsafe()
                 .forEach(why -> session.screen().errorLine("warning: others may read it too: " + why));
-        var lack = reply.list("lack", JsonAt::text);
+        var lack = reply.lack();
         if (!lack.isEmpty()) {
             session.screen().errorLine("warning: " + String.join(", ", lack)
                     + (lack.size() == 1 ? " does" : " do")

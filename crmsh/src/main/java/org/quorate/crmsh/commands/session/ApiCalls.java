@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
+import org.quorate.codec.QueryReplies.WaitEnd;
+import org.quorate.codec.QueryReplies.Waited;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -124,15 +126,16 @@ public final class ApiCalls implements AutoCloseable {
 
     /** Waits until a condition holds. Refuses on timeout. */
     public void waitUntil(String what, Duration limit) {
-        JsonAt reply;
+        Waited reply;
         var left = limit;
         do {
             var wait = left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT;
-            reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(wait), wait);
+            reply = getWithin("/v1/wait?until=" + what + "&limit=" + Durations.text(wait), wait)
+                    .as(Waited.class);
             left = left.minus(wait);
-        } while (left.isPositive() && !reply.text("ended").equals("holds"));
-        if (!reply.text("ended").equals("holds")) {
-            var says = reply.list("says", JsonAt::text);
+        } while (left.isPositive() && reply.ended() != WaitEnd.HOLDS);
+        if (reply.ended() != WaitEnd.HOLDS) {
+            var says = reply.says();
             throw Refusal.because("not done after " + Durations.text(limit)
                     + (says.isEmpty() ? "" : ": " + String.join("; ", says)));
         }

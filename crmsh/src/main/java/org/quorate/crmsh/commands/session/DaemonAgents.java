@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.agent.AgentMetadata;
-import org.quorate.codec.AgentMetadataJson;
 import org.quorate.codec.CodecException;
-import org.quorate.codec.JsonAt;
+import org.quorate.codec.QueryReplies.AgentList;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.language.AgentKnowledge;
@@ -30,7 +29,7 @@ final class DaemonAgents implements AgentKnowledge {
         if (names.isEmpty()) {
             var found = new TreeSet<AgentName>();
             if (cluster.get("/v1/agents", ANSWER_LIMIT) instanceof CallResult.Done(var body)) {
-                body.list("agents", JsonAt::text)
+                body.as(AgentList.class).agents()
                         .forEach(name -> AgentName.parse(name).ifPresent(found::add));
             }
             names = Optional.of(found);
@@ -42,7 +41,7 @@ final class DaemonAgents implements AgentKnowledge {
     public Optional<AgentMetadata> metadata(AgentName agent) {
         try {
             return cluster.get("/v1/agents/" + agent, ANSWER_LIMIT) instanceof CallResult.Done(var body)
-                    ? Optional.of(AgentMetadataJson.metadata(body))
+                    ? Optional.of(body.as(AgentMetadata.class))
                     : Optional.empty();
         } catch (CodecException e) {
             return Optional.empty();

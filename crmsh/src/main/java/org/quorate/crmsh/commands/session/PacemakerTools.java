@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.quorate.api.control.AgentXml;
 import org.quorate.cib.Cib;
 import org.quorate.cib.Element;
+import org.quorate.codec.ChangeReplies.ToolOutput;
 import org.quorate.codec.CibXml;
 import org.quorate.codec.Json;
 import org.quorate.membership.NodeName;
@@ -40,8 +41,9 @@ public final class PacemakerTools {
 
     private String onCluster(String tool, List<String> arguments) {
         var reply = session.api().onCluster(() -> session.api().ask("/v1/agent/command",
-                Json.object().put("command", tool).put("arguments", Json.texts(arguments))));
-        return checked(reply.whole("exit"), reply.text("out"), reply.text("error"));
+                Json.object().put("command", tool).put("arguments", Json.texts(arguments))))
+                .as(ToolOutput.class);
+        return checked(reply.exit(), reply.out(), reply.error());
     }
 
     /** The cluster's CIB, also while a shadow CIB is in use. */

@@ -8,14 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.quorate.codec.ChangeReplies.EditAccepted;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.codec.Redaction;
-import org.quorate.codec.StatusJson;
 import org.quorate.crmsh.agents.LocalAgents;
 import org.quorate.crmsh.client.Api;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
+import org.quorate.display.Paint;
 import org.quorate.language.AgentKnowledge;
 import org.quorate.model.Limits;
 import org.quorate.model.Problem;
@@ -253,18 +254,18 @@ public final class Session implements AutoCloseable {
 
     /** Returns the status of the running cluster. Refuses if the shell works on a CIB file. */
     public ClusterStatus clusterStatus() {
-        return StatusJson.status(clusterStatusJson());
+        return clusterStatusJson().as(ClusterStatus.class);
     }
 
     /** The status of the cluster, or what a CIB file says of it. */
     public ClusterStatus status() {
-        return StatusJson.status(get("/v1/status"));
+        return get("/v1/status").as(ClusterStatus.class);
     }
 
     /** The status, if the daemon answers in time. */
     public Optional<ClusterStatus> status(Duration limit) {
         return api.tryGet("/v1/status", limit) instanceof CallResult.Done(var status)
-                ? Optional.of(StatusJson.status(status))
+                ? Optional.of(status.as(ClusterStatus.class))
                 : Optional.empty();
     }
 
@@ -276,7 +277,7 @@ public final class Session implements AutoCloseable {
 
     /** The status as soon as it has changed, and at the latest after a second. */
     public ClusterStatus nextStatus(ClusterStatus known) {
-        return StatusJson.status(get("/v1/status?since=" + known.source().revision() + "&limit=1s"));
+        return get("/v1/status?since=" + known.source().revision() + "&limit=1s").as(ClusterStatus.class);
     }
 
     public void requireCluster() {
@@ -313,8 +314,9 @@ public final class Session implements AutoCloseable {
 
     /** Prints the warnings and notes with which the cluster has accepted a change. */
     public void committed(JsonAt reply) {
-        reply.maybe("warnings").map(org.quorate.codec.ConfigurationJson::readProblems).ifPresent(this::warn);
-        reply.list("notes", JsonAt::text).forEach(note -> screen.errorLine("note: " + note));
+        var edited = reply.as(EditAccepted.class);
+        warn(edited.warnings());
+        edited.notes().forEach(note -> screen.errorLine("note: " + note));
     }
 
     public String message() {

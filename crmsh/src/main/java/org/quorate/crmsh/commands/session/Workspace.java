@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.quorate.codec.ChangeReplies.Version;
 import org.quorate.codec.ConfigurationJson;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.client.CallResult;
@@ -48,7 +49,7 @@ public final class Workspace {
 
     public static Versioned read(Session session) {
         var cib = session.get("/v1/cib");
-        return new Versioned(cib.whole("version"),
+        return new Versioned(cib.as(Version.class).version(),
                 ConfigurationJson.ofReply(cib));
     }
 

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.codec.StatusJson;
 import org.quorate.status.ClusterStatus;
 
 class QuorumForecastTest {
@@ -24,7 +23,7 @@ class QuorumForecastTest {
                 + names.stream().map(name -> "{\"node\":\"" + name.replace("-", "") + "\",\"presence\":\""
                         + (name.startsWith("-") ? "left" : "member") + "\"}").collect(Collectors.joining(","))
                 + "]}";
-        return StatusJson.status(JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8))));
+        return JsonAt.root(Json.read(text.getBytes(StandardCharsets.UTF_8))).as(ClusterStatus.class);
     }
 
     @ParameterizedTest

@@ -44,7 +44,7 @@ class ResourceConstraintsTest {
             colocation site-with-db inf: site dbs:Promoted
             """;
     private static final String STATUS = """
-            {"v":1,"nodes":[{"node":"n1"},{"node":"n2"}],"resources":[
+            {"v":1,"quorum":{"quorate":true},"nodes":[{"node":"n1"},{"node":"n2"}],"resources":[
              {"primitive":"ip","in":"site","running":[{"node":"n1","role":"Started"}],
               "failed":[{"node":"n1","operation":"start_0","count":2},
                         {"node":"n1","operation":"monitor_10000","count":1}]},

@@ -104,7 +104,8 @@ public final class ShellFixture implements AutoCloseable {
         fake("systemctl", "");
         fake("tar", "");
         fake("quorated", "");
-        fake("crm", "[ \"$4\" != add ] || echo '{\"awaited\":[{\"kind\":\"node\",\"number\":3}]}'");
+        fake("crm", "[ \"$4\" != add ] || echo '{\"awaited\":[{\"node\":\"n3\",\"kind\":\"node\","
+                + "\"number\":3,\"log\":\"192.0.2.3:7480\",\"heartbeats\":[\"192.0.2.3:7481\"]}]}'");
     }
 
     /** A program that logs its node and arguments, then runs a script. */
@@ -143,6 +144,8 @@ public final class ShellFixture implements AutoCloseable {
             case "/v1/wait" -> "{\"ended\":\"holds\"}";
             case "/v1/why" -> "{\"nodes\":[{\"node\":\"n1\",\"score\":\"101\"}]}";
             case "/v1/resource/move" -> "{\"ended\":\"moved\",\"to\":\"n2\"}";
+            case "/v1/resource/forget" -> "{\"ended\":\"settled\"}";
+            case "/v1/cluster/stop", "/v1/cluster/restart" -> "{\"ended\":\"left\"}";
             case "/v1/resource/restart" -> "{\"ended\":\"restarted\"}";
             case "/v1/agent/command" ->
                 Json.object().put("exit", 0).put("out", CIB).put("error", "").done().line();

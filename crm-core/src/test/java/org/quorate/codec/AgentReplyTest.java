@@ -14,7 +14,7 @@ import org.quorate.agent.AgentMetadata.Parameter;
 import org.quorate.agent.AgentMetadata.Trait;
 import org.quorate.model.AgentName;
 
-class AgentMetadataJsonTest {
+class AgentReplyTest {
 
     private static final AgentName DUMMY = AgentName.parse("ocf:quorate:Dummy").orElseThrow();
 
@@ -28,15 +28,16 @@ class AgentMetadataJsonTest {
                         new Action("monitor", Duration.ofMillis(1500), Duration.ofSeconds(10), 10,
                                 "Promoted")));
 
-        var bytes = AgentMetadataJson.json(written).bytes();
+        var bytes = Json.mapped(written).bytes();
 
-        assertThat(AgentMetadataJson.metadata(JsonAt.root(Json.read(bytes)))).isEqualTo(written);
+        assertThat(JsonAt.root(Json.read(bytes)).as(AgentMetadata.class)).isEqualTo(written);
     }
 
     @Test
     void missingFieldsGetDefaults() {
-        var read = AgentMetadataJson.metadata(JsonAt.root(Json.read(("{\"name\":\"ocf:quorate:Dummy\","
-                + "\"parameters\":[{\"name\":\"p\"}],\"actions\":[{\"name\":\"stop\"}]}").getBytes(UTF_8))));
+        var read = JsonAt.root(Json.read(("{\"name\":\"ocf:quorate:Dummy\","
+                + "\"parameters\":[{\"name\":\"p\"}],\"actions\":[{\"name\":\"stop\"}]}").getBytes(UTF_8)))
+                .as(AgentMetadata.class);
 
         assertThat(read).isEqualTo(new AgentMetadata(DUMMY, "", "", "",
                 List.of(new Parameter("p", "string", "", "", Set.of(), "", "")),
@@ -45,9 +46,10 @@ class AgentMetadataJsonTest {
 
     @Test
     void reportsThePathOfAnError() {
-        assertThatThrownBy(() -> AgentMetadataJson.metadata(JsonAt.root(Json.read(
+        assertThatThrownBy(() -> JsonAt.root(Json.read(
                 "{\"name\":\"ocf:quorate:Dummy\",\"actions\":[{\"name\":\"stop\",\"timeout\":\"soon\"}]}"
-                        .getBytes(UTF_8)))))
+                        .getBytes(UTF_8)))
+                .as(AgentMetadata.class))
                 .isInstanceOf(CodecException.class).hasMessageStartingWith("actions[0].timeout: ");
     }
 }

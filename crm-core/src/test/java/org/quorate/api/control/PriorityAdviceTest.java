@@ -10,7 +10,7 @@ import org.quorate.membership.ThreadPriority;
 import org.quorate.membership.Timings;
 import org.quorate.membership.Vitals;
 
-class PunctualityJsonTest {
+class PriorityAdviceTest {
 
     private static final Timings CALM = Timings.from(Timings.CALM_WITHOUT_PRIORITY);
 
@@ -20,7 +20,7 @@ class PunctualityJsonTest {
 
     private static List<String> advice(ThreadPriority urgency, Timings inForce, boolean isDetectionSet) {
         var vitals = new Vitals(urgency, Duration.ZERO, Duration.ZERO, new TreeMap<>(), 0, 0);
-        return PunctualityJson.advice(
+        return PriorityAdvice.of(
                 new Punctuality(vitals, urgency, Duration.ZERO, Duration.ZERO), inForce, isDetectionSet);
     }
 
