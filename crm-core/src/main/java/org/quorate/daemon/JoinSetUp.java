@@ -16,7 +16,7 @@ import org.quorate.codec.SettingValue;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
-import org.quorate.model.text.Suggestion;
+import org.quorate.model.text.OptionParser;
 
 /**
  * {@code quorated setup --join}: makes the keys, certificate, voter identity and settings for one more node
@@ -31,8 +31,6 @@ final class JoinSetUp {
               Makes DIR/NODE for one more voter of the cluster whose folders, with ca/, lie in DIR; the
               command is shown by 'crm cluster add' and 'crm cluster replace'. Takes --run and --log too.
             """;
-
-    private static final List<String> OPTIONS = List.of("--join", "--number", "--out", "--run", "--log");
 
     private final PrintStream out;
     private final PrintStream err;
@@ -73,34 +71,19 @@ final class JoinSetUp {
     }
 
     private void read(List<String> args) {
-        for (var i = 0; i < args.size(); i++) {
-            var arg = args.get(i);
-            if (!arg.startsWith("-")) {
-                place.add(arg);
-            } else if (!OPTIONS.contains(arg)) {
-                problems.add("unknown option '" + arg + "'" + Suggestion.hint(arg, OPTIONS));
-            } else if (i + 1 == args.size()) {
-                problems.add(arg + " needs a value");
-            } else {
-                i++;
-                option(arg, args.get(i));
-            }
-        }
-    }
-
-    private void option(String option, String value) {
-        switch (option) {
-            case "--join" -> name = value;
-            case "--out" -> target = value;
-            case "--run" -> run = value;
-            case "--log" -> log = value;
-            default -> {
-                if (value.matches("[1-9]\\d{0,5}")) {
-                    number = Integer.parseInt(value);
-                } else {
-                    problems.add("--number " + value + " is not the number of a voter");
-                }
-            }
+        var given = new OptionParser().value("join").value("number").value("out").value("run").value("log")
+                .parseLeniently(args);
+        problems.addAll(given.problems());
+        place.addAll(given.words());
+        name = given.text("join").orElse("");
+        target = given.text("out").orElse("");
+        run = given.text("run").orElse(SetUp.DEFAULT_RUN);
+        log = given.text("log").orElse(SetUp.DEFAULT_LOG);
+        var text = given.text("number").orElse("1");
+        if (text.matches("[1-9]\\d{0,5}")) {
+            number = Integer.parseInt(text);
+        } else {
+            problems.add("--number " + text + " is not the number of a voter");
         }
     }
 

@@ -33,6 +33,7 @@ import org.quorate.membership.priority.OrdinaryThreads;
 import org.quorate.membership.priority.Threads;
 import org.quorate.model.Problem;
 import org.quorate.model.Release;
+import org.quorate.model.text.OptionParser;
 import org.quorate.model.text.Printable;
 import org.quorate.model.text.Suggestion;
 import org.quorate.node.Leaving;
@@ -135,12 +136,14 @@ public final class Quorated {
     }
 
     private int withSettings(List<String> args, ToIntFunction<DaemonSettings> work) {
-        var file = SettingsFile.DEFAULT;
-        if (args.size() == 2 && args.getFirst().equals("--settings")) {
-            file = Path.of(args.get(1));
-        } else if (!args.isEmpty()) {
+        var given = new OptionParser().value("settings").parseLeniently(args);
+        if (!given.problems().isEmpty()) {
+            return usage(given.problems().getFirst());
+        }
+        if (!given.words().isEmpty()) {
             return usage("'" + String.join(" ", args) + "' is not '--settings FILE'");
         }
+        var file = given.text("settings").map(Path::of).orElse(SettingsFile.DEFAULT);
         return switch (SettingsFile.read(file, Program.folder())) {
             case SettingsFile.Result.Wrong(var problems) -> refused(problems);
             case SettingsFile.Result.Read(var settings, var warnings) -> {

@@ -13,7 +13,7 @@ import org.quorate.daemon.settings.SettingsFile;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.setup.ClusterSetup;
 import org.quorate.membership.setup.VoterMarker;
-import org.quorate.model.text.Suggestion;
+import org.quorate.model.text.OptionParser;
 
 /**
  * Implements {@code quorated rejoin} for a node whose data folder is lost or damaged. It moves the folder
@@ -30,8 +30,6 @@ final class Rejoin {
               The old contents of the data folder are moved aside and never used again.
             """;
 
-    private static final List<String> OPTIONS = List.of("--number", "--settings", "--help");
-
     private final PrintStream out;
     private final PrintStream err;
     private Path file = SettingsFile.DEFAULT;
@@ -43,23 +41,20 @@ final class Rejoin {
     }
 
     int run(List<String> args) {
-        if (args.contains("--help")) {
+        var given = new OptionParser().value("number").value("settings").flag("help").parseLeniently(args);
+        if (given.has("help")) {
             out.print(HELP);
             return 0;
         }
-        for (var i = 0; i < args.size(); i += 2) {
-            var arg = args.get(i);
-            if (!OPTIONS.contains(arg) || i + 1 == args.size()) {
-                return usage(OPTIONS.contains(arg)
-                        ? arg + " needs a value"
-                        : "unknown argument '" + arg + "'" + Suggestion.hint(arg, OPTIONS));
-            }
-            if (arg.equals("--settings")) {
-                file = Path.of(args.get(i + 1));
-            } else if (args.get(i + 1).matches("[1-9]\\d{0,5}")) {
-                number = Integer.parseInt(args.get(i + 1));
-            }
+        if (!given.problems().isEmpty()) {
+            return usage(given.problems().getFirst());
         }
+        if (!given.words().isEmpty()) {
+            return usage("expected an option, got '" + given.words().getFirst() + "'");
+        }
+        file = given.text("settings").map(Path::of).orElse(file);
+        number = given.text("number").filter(text -> text.matches("[1-9]\\d{0,5}")).map(Integer::parseInt)
+                .orElse(0);
         if (number == 0) {
             return usage("--number N is missing; 'crm cluster replace NODE' on a running node shows it");
         }

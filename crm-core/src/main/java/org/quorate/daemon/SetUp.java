@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.setup.ClusterSetup;
+import org.quorate.model.text.OptionParser;
 import org.quorate.model.text.Printable;
 
 /**
@@ -61,7 +62,7 @@ final class SetUp {
             out.print(HELP + JoinSetUp.HELP);
             return 0;
         }
-        if (args.contains("--join")) {
+        if (args.stream().anyMatch(arg -> arg.matches("--join(=.*)?"))) {
             return new JoinSetUp(out, err).run(args);
         }
         read(args);
@@ -92,40 +93,17 @@ final class SetUp {
     }
 
     private void read(List<String> args) {
-        var hosts = new ArrayList<String[]>();
-        for (var i = 0; i < args.size(); i++) {
-            var arg = args.get(i);
-            switch (arg) {
-                case "--insecure" -> security = "insecure";
-                case "--cluster", "--out", "--run", "--log", "--port", "--arbiter" -> {
-                    if (i + 1 == args.size()) {
-                        problems.add(arg + " needs a value");
-                        break;
-                    }
-                    i++;
-                    option(arg, args.get(i), hosts);
-                }
-                default -> {
-                    if (arg.startsWith("-")) {
-                        problems.add("unknown option '" + arg + "'");
-                    } else {
-                        hosts.add(new String[]{"node", arg});
-                    }
-                }
-            }
-        }
-        hosts.forEach(host -> peer(host[0], host[1]));
-    }
-
-    private void option(String name, String value, List<String[]> hosts) {
-        switch (name) {
-            case "--cluster" -> cluster = value;
-            case "--out" -> target = value;
-            case "--run" -> run = value;
-            case "--log" -> log = value;
-            case "--port" -> port(value);
-            default -> hosts.add(new String[]{"arbiter", value});
-        }
+        var given = new OptionParser().flag("insecure").value("cluster").value("out").value("run")
+                .value("log").value("port").value("arbiter").parseLeniently(args);
+        problems.addAll(given.problems());
+        cluster = given.text("cluster").orElse("");
+        target = given.text("out").orElse("");
+        run = given.text("run").orElse(DEFAULT_RUN);
+        log = given.text("log").orElse(DEFAULT_LOG);
+        security = given.has("insecure") ? "insecure" : "tls";
+        given.text("port").ifPresent(this::port);
+        given.words().forEach(host -> peer("node", host));
+        given.all("arbiter").forEach(host -> peer("arbiter", host));
     }
 
     private void port(String value) {

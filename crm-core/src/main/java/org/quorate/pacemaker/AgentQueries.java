@@ -3,7 +3,7 @@ package org.quorate.pacemaker;
 import java.util.List;
 import org.quorate.agent.AgentCatalog;
 import org.quorate.model.AgentName;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser.Given;
 
 /** The options of {@code crm_resource} that ask about this node's agents. */
 final class AgentQueries {

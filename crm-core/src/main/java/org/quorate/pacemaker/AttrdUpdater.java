@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.membership.NodeName;
 import org.quorate.model.text.Durations;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.Attributes;
 import org.quorate.state.Command;
 
 /** {@code attrd_updater}: transient attributes, which may be dampened or private. */
 final class AttrdUpdater {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("name", "-n")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("name", "-n")
             .value("update", "-U", "-v").value("update-both", "-B").flag("update-delay", "-Y")
             .flag("query", "-Q").flag("delete", "-D").flag("refresh", "-R").value("delay", "-d")
             .value("node", "-N").flag("all", "-A").flag("private", "-p").value("lifetime", "-l")

@@ -7,12 +7,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code cibadmin}: queries and changes the CIB of the live cluster, or of the file in {@code CIB_file}. */
 final class CibAdmin {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("query", "-Q").flag("create", "-C")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("query", "-Q").flag("create", "-C")
             .flag("modify", "-M").flag("replace", "-R").flag("delete", "-D").flag("delete-all", "-d")
             .flag("patch", "-P").flag("upgrade", "-u").flag("erase", "-E").flag("bump", "-B")
             .flag("allow-create", "-c").flag("no-children", "-n").flag("local", "-l")

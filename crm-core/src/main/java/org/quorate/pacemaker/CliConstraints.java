@@ -10,7 +10,7 @@ import org.quorate.model.Role;
 import org.quorate.model.Score;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.Instants;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 

@@ -4,17 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.quorate.membership.HostPort;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 
 /** The queries of Corosync's commands, for monitoring programs and fence_scsi. */
 final class CorosyncTools {
 
-    static final ToolOptions QUORUMTOOL = ToolOptions.common().flag("status", "-s").flag("list", "-l")
+    static final OptionParser QUORUMTOOL = CommonOptions.parser().flag("status", "-s").flag("list", "-l")
             .flag("parsable", "-p").flag("addresses", "-i");
-    static final ToolOptions CFGTOOL = ToolOptions.common().flag("status", "-s");
-    static final ToolOptions CMAPCTL = ToolOptions.common().value("get", "-g").flag("values", "-b");
+    static final OptionParser CFGTOOL = CommonOptions.parser().flag("status", "-s");
+    static final OptionParser CMAPCTL = CommonOptions.parser().value("get", "-g").flag("values", "-b");
 
     private CorosyncTools() {}
 
@@ -89,7 +90,7 @@ final class CorosyncTools {
                         "(str) = " + (files.around().heard().contains(voter.name()) ? "joined" : "left"));
             }
         }
-        var wanted = given.text("get").map(List::of).orElse(given.rest());
+        var wanted = given.text("get").map(List::of).orElse(given.words());
         keys.keySet().removeIf(key -> !wanted.isEmpty() && wanted.stream().noneMatch(key::startsWith));
         if (keys.isEmpty() && given.has("get")) {
             throw new Refused(CrmExit.ERROR, "there is no key " + given.needed("get"));

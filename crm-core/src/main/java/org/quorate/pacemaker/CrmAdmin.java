@@ -1,12 +1,13 @@
 package org.quorate.pacemaker;
 
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code crmadmin}: whether a node's daemon answers, and who is DC. */
 final class CrmAdmin {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("status", "-S").flag("dc_lookup", "-D")
-            .with(ToolOptions.Value.PERHAPS, "nodes", "-N").flag("pacemakerd", "-P").value("timeout", "-t")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("status", "-S").flag("dc_lookup", "-D")
+            .optionalValue("nodes", "-N").flag("pacemakerd", "-P").value("timeout", "-t")
             .flag("bash-export", "-B").flag("quiet", "-q");
 
     private CrmAdmin() {}

@@ -14,8 +14,8 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
 import org.quorate.model.edit.Difference;
 import org.quorate.model.options.OptionCatalog;
-import org.quorate.pacemaker.ToolOptions.Given;
-import org.quorate.pacemaker.ToolOptions.Value;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /**
  * {@code crm_attribute}, and {@code crm_master}, its older form for promotion scores. They read and write
@@ -26,7 +26,7 @@ final class CrmAttribute {
     /** The prefix of a promotion score's attribute. The resource name follows. */
     static final String PROMOTION = "master-";
 
-    static final ToolOptions OPTIONS = ToolOptions.common()
+    static final OptionParser OPTIONS = CommonOptions.parser()
             .value("name", "-n", "--attr-name").value("node", "-N", "--uname", "-U")
             .value("lifetime", "-l").value("type", "-t").value("set-name", "-s")
             .value("id", "-i", "--attr-id")
@@ -34,9 +34,9 @@ final class CrmAttribute {
             .flag("query", "-G", "--get-value").flag("delete", "-D", "--delete-attr")
             .flag("quiet", "-q", "-Q").flag("utilization", "-z")
             .value(OptionLists.OPTION).value("output-as").flag("all")
-            .with(Value.PERHAPS, "promotion", "-p");
+            .optionalValue("promotion", "-p");
 
-    static final ToolOptions MASTER_OPTIONS = ToolOptions.common().value("node", "-N", "--uname", "-U")
+    static final OptionParser MASTER_OPTIONS = CommonOptions.parser().value("node", "-N", "--uname", "-U")
             .value("lifetime", "-l").value("id", "-i", "--attr-id").value("resource", "-r")
             .value("update", "-v", "--attr-value").flag("query", "-G", "--get-value")
             .flag("delete", "-D", "--delete-attr").flag("quiet", "-q", "-Q");

@@ -2,12 +2,13 @@ package org.quorate.pacemaker;
 
 import org.quorate.cib.Cib;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code crm_diff}: creates a patch for {@code cibadmin --patch}. */
 final class CrmDiff {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("original", "-o")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("original", "-o")
             .value("original-string", "-O")
             .value("new", "-n").value("new-string", "-N").flag("cib", "-c").flag("no-version", "-u")
             .value("patch", "-p").flag("stdin", "-s");

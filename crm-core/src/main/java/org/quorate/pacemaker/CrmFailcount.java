@@ -1,12 +1,13 @@
 package org.quorate.pacemaker;
 
 import org.quorate.model.text.Durations;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code crm_failcount}: how often a resource has failed on a node. */
 final class CrmFailcount {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("query", "-G", "--get-value")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("query", "-G", "--get-value")
             .flag("delete", "-D", "--delete-attr").value("resource", "-r", "--resource-id")
             .value("operation", "-n").value("interval", "-I").value("node", "-N", "--uname", "-U")
             .flag("quiet", "-q", "-Q");

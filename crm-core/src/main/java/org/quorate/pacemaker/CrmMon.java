@@ -3,23 +3,23 @@ package org.quorate.pacemaker;
 import java.util.List;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
-import org.quorate.pacemaker.ToolOptions.Given;
-import org.quorate.pacemaker.ToolOptions.Value;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.Fencing;
 
 /** {@code crm_mon}: the state of the cluster. */
 final class CrmMon {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("one-shot", "-1").flag("as-xml", "-X")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("one-shot", "-1").flag("as-xml", "-X")
             .value("output-as").flag("inactive", "-r").flag("disable-ncurses", "-N")
-            .flag("show-node-attributes", "-A").with(Value.PERHAPS, "neg-locations", "-L")
+            .flag("show-node-attributes", "-A").optionalValue("neg-locations", "-L")
             .flag("daemonize", "-d")
             .value("as-html", "-h").value("output-to").value("pid-file", "-p").value("interval", "-i")
             .flag("quiet", "-Q", "-q").flag("failcounts", "-f").flag("group-by-node", "-n")
             .flag("operations", "-o")
             .flag("timing-details", "-t").flag("tickets", "-c").flag("show-detail", "-R")
             .flag("hide-headers", "-D")
-            .with(Value.PERHAPS, "fence-history", "-m").flag("simple-status", "-s").flag("brief", "-b")
+            .optionalValue("fence-history", "-m").flag("simple-status", "-s").flag("brief", "-b")
             .flag("pending", "-j").flag("text-fancy").value("include", "-I").value("exclude", "-U")
             .value("node")
             .value("resource");

@@ -2,13 +2,14 @@ package org.quorate.pacemaker;
 
 import java.util.stream.Collectors;
 import org.quorate.membership.NodeName;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.pacemaker.LocalCluster.Quorum;
-import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_node}: names, numbers and membership of nodes. */
 final class CrmNode {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("name", "-n").flag("list", "-l")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("name", "-n").flag("list", "-l")
             .flag("partition", "-p").flag("quorum", "-q").flag("cluster-id", "-i").value("name-for-id", "-N")
             .flag("quiet", "-Q").flag("force", "-f").value("remove", "-R");
 

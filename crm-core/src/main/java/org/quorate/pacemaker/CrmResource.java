@@ -11,7 +11,8 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
@@ -20,7 +21,7 @@ import org.quorate.state.apply.MonitorFailure;
 /** {@code crm_resource}: the location, parameters and bans of a resource. */
 final class CrmResource {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("resource", "-r")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("resource", "-r")
             .value("node", "-N", "--host", "-H")
             .flag("locate", "-W").flag("list", "-L").flag("list-raw", "-l").flag("list-operations", "-O")
             .flag("list-all-operations", "-o").value("get-parameter", "-g").value("set-parameter", "-p")

@@ -9,7 +9,8 @@ import org.quorate.cib.ElementText;
 import org.quorate.decision.fencing.Unclean;
 import org.quorate.decision.rehearsal.Rehearsal;
 import org.quorate.decision.rehearsal.RehearsedSimulation;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.policy.Plan;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.play.Simulation;
@@ -17,7 +18,8 @@ import org.quorate.policy.play.Simulation;
 /** {@code crm_simulate}: what the cluster would do next. Agents wait until that is nothing. */
 final class CrmSimulate {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("live-check", "-L").flag("show-scores", "-s")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("live-check", "-L")
+            .flag("show-scores", "-s")
             .value("xml-file", "-x").flag("xml-pipe", "-p").flag("run", "-R").flag("simulate", "-S")
             .flag("quiet", "-Q").flag("show-utilization", "-U").value("save-output", "-O")
             .value("save-graph", "-G");

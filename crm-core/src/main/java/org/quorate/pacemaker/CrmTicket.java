@@ -10,12 +10,13 @@ import org.quorate.cib.TicketCib;
 import org.quorate.model.OptionKind;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.Tickets;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code crm_ticket}: the tickets of this site. Booth uses it to grant and revoke them. */
 final class CrmTicket {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("ticket", "-t").flag("info", "-l")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("ticket", "-t").flag("info", "-l")
             .flag("details", "-L").flag("raw", "-w").flag("query-xml", "-q").flag("grant", "-g")
             .flag("revoke", "-r").flag("standby", "-s").flag("activate", "-a").value("get-attr", "-G")
             .value("set-attr", "-S").value("delete-attr", "-D").flag("cleanup", "-C")
@@ -89,7 +90,7 @@ final class CrmTicket {
         var edits = new ArrayList<ConfigurationEdit>();
         var gone = given.has("cleanup")
                 ? List.copyOf(known().keySet())
-                : given.values().getOrDefault("delete-attr", List.of()).stream()
+                : given.all("delete-attr").stream()
                         .filter(name -> known().containsKey(name))
                         .toList();
         if (!gone.isEmpty()) {
@@ -105,8 +106,8 @@ final class CrmTicket {
 
     private SortedMap<String, String> wanted() {
         var wanted = new TreeMap<String, String>();
-        var names = given.values().getOrDefault("set-attr", List.of());
-        var values = given.values().getOrDefault("attr-value", List.of());
+        var names = given.all("set-attr");
+        var values = given.all("attr-value");
         if (names.size() != values.size()) {
             throw new Refused(CrmExit.USAGE, "each --set-attr needs an --attr-value");
         }

@@ -1,13 +1,15 @@
 package org.quorate.pacemaker;
 
 import org.quorate.cib.ConfigurationReader;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.model.validation.Validation;
-import org.quorate.pacemaker.ToolOptions.Given;
 
 /** {@code crm_verify}: checks a configuration by Quorate's rules. */
 final class CrmVerify {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().flag("live-check", "-L").value("xml-file", "-x")
+    static final OptionParser OPTIONS = CommonOptions.parser().flag("live-check", "-L")
+            .value("xml-file", "-x")
             .flag("xml-pipe", "-p").flag("quiet", "-q");
 
     private CrmVerify() {}

@@ -14,7 +14,7 @@ import org.quorate.model.OptionKind;
 import org.quorate.model.options.Option;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.EnumWords;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser.Given;
 
 /** Writes metadata in the form of OCF 1.0: an agent's, or the options that Pacemaker's daemons list. */
 final class MetadataXml {
@@ -38,10 +38,10 @@ final class MetadataXml {
     /** Clients ask each daemon and join the answers, so each cluster option stands in only one. */
     static ToolStep ofDaemon(Given given, Files files) {
         var daemon = files.call().command();
-        if (given.rest().equals(List.of("version"))) {
+        if (given.words().equals(List.of("version"))) {
             return ToolStep.Says.out("CRM Version: " + Tools.VERSION + " (Quorate)");
         }
-        if (!given.rest().equals(List.of("metadata"))) {
+        if (!given.words().equals(List.of("metadata"))) {
             throw new Refused(CrmExit.NOT_IMPLEMENTED, "the daemon is quorated; only 'metadata' works");
         }
         var options = daemon.endsWith("fenced")

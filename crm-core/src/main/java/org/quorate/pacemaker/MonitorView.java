@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.model.text.Suggestion;
-import org.quorate.pacemaker.ToolOptions.Given;
 import org.quorate.policy.cluster.Node;
 import org.quorate.policy.cluster.ScheduledResource;
 import org.quorate.policy.cluster.ScheduledResource.Flag;
@@ -92,7 +92,7 @@ record MonitorView(Set<Section> sections, Set<Style> styles, String node, String
     }
 
     private static Stream<String> words(Given given, String option) {
-        return given.values().getOrDefault(option, List.of()).stream()
+        return given.all(option).stream()
                 .flatMap(list -> Stream.of(list.split(",")));
     }
 

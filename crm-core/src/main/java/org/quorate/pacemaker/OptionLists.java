@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.quorate.cib.Element;
 import org.quorate.model.options.Option;
 import org.quorate.model.options.OptionCatalog;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser.Given;
 
 /**
  * {@code --list-options}, by which pcs 0.12 learns the cluster's options and the meta-attributes. The form is

@@ -9,7 +9,8 @@ import org.quorate.model.AgentName;
 import org.quorate.model.Resource.Primitive;
 import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.Fencing;
@@ -19,7 +20,7 @@ import org.quorate.state.Progress.Ending;
 /** {@code stonith_admin}: fences nodes and shows the fencing history. */
 final class StonithAdmin {
 
-    static final ToolOptions OPTIONS = ToolOptions.common().value("fence", "-F").value("reboot", "-B")
+    static final OptionParser OPTIONS = CommonOptions.parser().value("fence", "-F").value("reboot", "-B")
             .value("last", "-h").value("history", "-H").flag("list-registered", "-L").value("timeout", "-t")
             .value("delay", "-y").value("tolerance").value("tag", "-T").flag("quiet", "-q")
             .value("confirm", "-C")

@@ -3,7 +3,8 @@ package org.quorate.pacemaker;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import org.quorate.pacemaker.ToolOptions.Given;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** Runs Pacemaker's commands by name. */
 public final class Tools {
@@ -17,7 +18,7 @@ public final class Tools {
         ToolStep step(Given given, Files files);
     }
 
-    private record Tool(ToolOptions options, Work work) {}
+    private record Tool(OptionParser options, Work work) {}
 
     private static final Map<String, Tool> TOOLS = new TreeMap<>(Map.ofEntries(
             entry("attrd_updater", AttrdUpdater.OPTIONS, ofCluster(AttrdUpdater::run)),
@@ -36,11 +37,11 @@ public final class Tools {
             entry("crm_ticket", CrmTicket.OPTIONS, ofCluster(CrmTicket::run)),
             entry("crm_verify", CrmVerify.OPTIONS, CrmVerify::run),
             entry("crmadmin", CrmAdmin.OPTIONS, ofCluster(CrmAdmin::run)),
-            entry("pacemaker-based", ToolOptions.common(), MetadataXml::ofDaemon),
-            entry("pacemaker-controld", ToolOptions.common(), MetadataXml::ofDaemon),
-            entry("pacemaker-fenced", ToolOptions.common(), MetadataXml::ofDaemon),
-            entry("pacemaker-schedulerd", ToolOptions.common(), MetadataXml::ofDaemon),
-            entry("pacemakerd", ToolOptions.common(), (_, _) -> {
+            entry("pacemaker-based", CommonOptions.parser(), MetadataXml::ofDaemon),
+            entry("pacemaker-controld", CommonOptions.parser(), MetadataXml::ofDaemon),
+            entry("pacemaker-fenced", CommonOptions.parser(), MetadataXml::ofDaemon),
+            entry("pacemaker-schedulerd", CommonOptions.parser(), MetadataXml::ofDaemon),
+            entry("pacemakerd", CommonOptions.parser(), (_, _) -> {
                 throw new Refused(CrmExit.NOT_IMPLEMENTED, "the daemon is quorated; only --version works");
             }), entry("stonith_admin", StonithAdmin.OPTIONS, StonithAdmin::run)));
 
@@ -49,7 +50,7 @@ public final class Tools {
             "crm node standby NODE, or crm node online NODE", "crm_rule", "crm resource why RESOURCE",
             "cibsecret", "crm resource secret RESOURCE set PARAMETER");
 
-    private static Map.Entry<String, Tool> entry(String name, ToolOptions options, Work work) {
+    private static Map.Entry<String, Tool> entry(String name, OptionParser options, Work work) {
         return Map.entry(name, new Tool(options, work));
     }
 
@@ -81,6 +82,8 @@ public final class Tools {
             return onlyInFile(call, tool.work().step(given, new Files(call, cluster, around)));
         } catch (Files.Wanted wanted) {
             return new ToolStep.Reads(wanted.path());
+        } catch (OptionParser.Misuse misuse) {
+            return failed(call, CrmExit.USAGE, String.valueOf(misuse.getMessage()));
         } catch (Refused refused) {
             return failed(call, refused.exit(), String.valueOf(refused.getMessage()));
         }

@@ -98,7 +98,7 @@ class AgentCommandsTest {
     @Test
     void reportsErrorsInOneLine() {
         assertThat(shell.sh("crm_attribute --nme x -G")).isEqualTo(new AgentShell.Ended(64, "",
-                "crm_attribute: there is no option --nme; did you mean '--name'?\n"));
+                "crm_attribute: unknown option '--nme'; did you mean '--name'?\n"));
         assertThat(shell.sh("crm_attribute -n x -N n11 -v 1")).isEqualTo(new AgentShell.Ended(105, "",
                 "crm_attribute: there is no node 'n11'; did you mean 'n1'?\n"));
         assertThat(shell.sh("attrd_updater -n x -Q")).isEqualTo(

@@ -1,6 +1,8 @@
 package org.quorate.crmsh.demo;
 
 import java.util.List;
+import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.OptionParser;
 
 /** The parsed arguments of {@code crm demo}. */
 sealed interface DemoOptions {
@@ -33,46 +35,38 @@ sealed interface DemoOptions {
 
     record Wrong(String message) implements DemoOptions {}
 
-    static DemoOptions parse(List<String> words) {
-        var looks = Looks.AS_ALLOWED;
-        var end = End.PROMPT;
-        var subject = Subject.WEB;
-        for (var i = 0; i < words.size(); i++) {
-            switch (words.get(i)) {
-                case "mysql" -> subject = Subject.MYSQL;
-                case "pair" -> subject = Subject.PAIR;
-                case "witness" -> subject = Subject.WITNESS;
-                case "--plain" -> looks = Looks.PLAIN;
-                case "--no-prompt" -> end = End.QUIT;
-                case "--help", "-h" -> {
-                    return new Help();
-                }
-                case "--measure" -> {
-                    return measure(subject, words.subList(i + 1, words.size()));
-                }
-                default -> {
-                    return new Wrong(words.get(i).startsWith("-")
-                            ? "unknown option '" + words.get(i) + "'"
-                            : "no demonstration of '" + words.get(i)
-                                    + "'; try: crm demo mysql, crm demo witness, or crm demo pair");
-                }
-            }
+    static DemoOptions parse(List<String> arguments) {
+        var given = new OptionParser().flag("plain").flag("no-prompt").flag("help", "-h")
+                .optionalValue("measure").parseLeniently(arguments);
+        if (given.has("help")) {
+            return new Help();
         }
-        return new Show(subject, looks, end);
+        if (!given.problems().isEmpty()) {
+            return new Wrong(given.problems().getFirst());
+        }
+        var name = String.join(" ", given.words());
+        if (!List.of("", "mysql", "pair", "witness").contains(name)) {
+            return new Wrong("no demonstration of '" + name
+                    + "'; try: crm demo mysql, crm demo witness, or crm demo pair");
+        }
+        var subject = EnumWords.parse(Subject.class, name).orElse(Subject.WEB);
+        return given.text("measure").map(runs -> measure(subject, runs))
+                .orElseGet(() -> new Show(subject, given.has("plain") ? Looks.PLAIN : Looks.AS_ALLOWED,
+                        given.has("no-prompt") ? End.QUIT : End.PROMPT));
     }
 
-    private static DemoOptions measure(Subject subject, List<String> words) {
+    private static DemoOptions measure(Subject subject, String text) {
         if (subject == Subject.PAIR) {
             return new Wrong("a pair is measured by ./verify --compare pair");
         }
         if (subject == Subject.WITNESS) {
             return new Wrong("a witness is measured by ./verify --pair RUNS disk");
         }
-        if (words.isEmpty()) {
+        if (text.isEmpty()) {
             return new Measure(subject, subject == Subject.WEB ? RUNS : FEW_RUNS);
         }
-        if (words.size() == 1 && words.getFirst().matches("\\d{1,4}")) {
-            var runs = Integer.parseInt(words.getFirst());
+        if (text.matches("\\d{1,4}")) {
+            var runs = Integer.parseInt(text);
             if (runs >= 1 && runs <= MOST_RUNS) {
                 return new Measure(subject, runs);
             }

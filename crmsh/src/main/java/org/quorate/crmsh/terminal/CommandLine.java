@@ -6,8 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.quorate.crmsh.client.Remote;
 import org.quorate.crmsh.commands.session.Preference;
 import org.quorate.crmsh.commands.session.Refusal;
@@ -15,7 +14,8 @@ import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.crmsh.commands.session.ShellOptions.Flag;
 import org.quorate.crmsh.commands.session.UserPreferences;
 import org.quorate.model.text.Durations;
-import org.quorate.model.text.Suggestion;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /**
  * The arguments of {@code crm}: options, then words.
@@ -28,11 +28,12 @@ record CommandLine(ShellOptions options, String script, Colours colours, String 
         Optional<Remote> remote, List<String> words) {
 
     private static final Duration LONGEST = Duration.ofMinutes(10);
-    private static final Set<String> WITH_VALUE = Set.of("-f", "--file", "-t", "--timeout", "-m", "--message",
-            "--socket", "--settings", "-D", "--display", "-c", "--cib", "-o", "--opt", "-H", "--history",
-            "--host");
-    private static final List<String> LONG = List.of("--file", "--force", "--wait", "--timeout", "--message",
-            "--socket", "--settings", "--display", "--cib", "--version", "--help", "--no", "--opt", "--host");
+    /** In crmsh, -d and -R print the Pacemaker tools that it runs. This shell runs none, and ignores them. */
+    private static final OptionParser KNOWN = new OptionParser().endingAtFirstWord().flag("force", "-F")
+            .flag("wait", "-w").flag("no", "-n").flag("debug", "-d").flag("regression-tests", "-R")
+            .flag("help", "-h").flag("version").value("file", "-f").value("timeout", "-t")
+            .value("message", "-m").value("display", "-D").value("cib", "-c").value("opt", "-o")
+            .value("history", "-H").value("socket").value("settings").value("host");
 
     /** When to use colours. */
     enum Colours {
@@ -63,117 +64,52 @@ record CommandLine(ShellOptions options, String script, Colours colours, String 
 
     static Result parse(List<String> arguments, Map<String, String> environment) {
         try {
-            return new Reading(arguments, environment).read();
-        } catch (Refusal refusal) {
-            return new Result.Wrong(String.join("; ", refusal.lines()));
+            var given = KNOWN.parse(arguments);
+            return given.has("version") ? new Result.ShowVersion() : new Result.Run(of(given, environment));
+        } catch (Refusal | OptionParser.Misuse | IllegalArgumentException e) {
+            return new Result.Wrong(String.valueOf(e.getMessage()).replace("\n", "; "));
         }
     }
 
-    /** Reads options one by one. */
-    private static final class Reading {
-
-        private final List<String> arguments;
-        private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
-        private Duration limit = ShellOptions.LIMIT;
-        private String message = "";
-        private String script = "";
-        private UserPreferences preferences;
-        private String shadow;
-        private String history = "";
-        private @Nullable Path settings;
-        private @Nullable Path socket;
-        private final String token;
-        private Optional<Remote> remote = Optional.empty();
-        private int at;
-
-        Reading(List<String> arguments, Map<String, String> environment) {
-            this.preferences = UserPreferences.of(environment);
-            this.shadow = environment.getOrDefault("CIB_shadow", "");
-            this.token = environment.getOrDefault("QUORATE_TOKEN", "");
-            this.arguments = arguments;
-        }
-
-        Result read() {
-            while (at < arguments.size() && arguments.get(at).startsWith("-") && !isHelp(arguments.get(at))) {
-                var option = arguments.get(at++);
-                if (option.equals("--version")) {
-                    return new Result.ShowVersion();
-                }
-                var wrong = WITH_VALUE.contains(name(option)) ? withValue(option) : flag(option);
-                if (!wrong.isEmpty()) {
-                    return new Result.Wrong(wrong);
-                }
-            }
-            return new Result.Run(
-                    new CommandLine(new ShellOptions(flags, limit, message, settings, socket, preferences),
-                            script,
-                            colours(), shadow, history, remote,
-                            List.copyOf(arguments.subList(at, arguments.size()))));
-        }
-
-        private Colours colours() {
-            if (preferences.hasOutput("color-always")) {
-                return Colours.ALWAYS;
-            }
-            return preferences.hasOutput("color") ? Colours.AUTO : Colours.NEVER;
-        }
-
-        private static boolean isHelp(String option) {
-            return option.equals("-h") || option.equals("--help");
-        }
-
-        private static String name(String option) {
-            int equals = option.startsWith("--") ? option.indexOf('=') : -1;
-            return equals < 0 ? option : option.substring(0, equals);
-        }
-
-        private String flag(String option) {
-            switch (option) {
-                case "-F", "--force" -> flags.add(Flag.FORCE);
-                case "-w", "--wait" -> flags.add(Flag.WAIT);
-                case "-n", "--no" -> flags.add(Flag.NO);
-                case "-d", "--debug", "-R", "--regression-tests" -> {
-                    // In crmsh these print the Pacemaker tools that it runs. This shell runs none.
-                }
+    private static CommandLine of(Given given, Map<String, String> environment) {
+        var flags = EnumSet.noneOf(Flag.class);
+        var preferences = UserPreferences.of(environment);
+        for (var use : given.uses()) {
+            switch (use.name()) {
+                case "force" -> flags.add(Flag.FORCE);
+                case "wait" -> flags.add(Flag.WAIT);
+                case "no" -> flags.add(Flag.NO);
+                case "display" -> preferences = preferences.with(Preference.OUTPUT, use.value());
+                case "opt" -> preferences = preferences.with(use.value());
                 default -> {
-                    return "unknown option '" + option + "'" + Suggestion.hint(option, LONG);
+                    // Of the others only the last value counts.
                 }
             }
-            return "";
         }
+        var options = new ShellOptions(flags,
+                given.text("timeout").map(CommandLine::limit).orElse(ShellOptions.LIMIT),
+                given.text("message").orElse(""), given.text("settings").map(Path::of).orElse(null),
+                given.text("socket").map(Path::of).orElse(null), preferences);
+        var remote = given.text("host")
+                .map(host -> Remote.of(host, environment.getOrDefault("QUORATE_TOKEN", "")));
+        var words = given.has("help")
+                ? Stream.concat(Stream.of("--help"), given.words().stream()).toList()
+                : given.words();
+        return new CommandLine(options, given.text("file").orElse(""), colours(preferences),
+                given.text("cib").orElse(environment.getOrDefault("CIB_shadow", "")),
+                given.text("history").orElse(""), remote, words);
+    }
 
-        private String withValue(String option) {
-            var name = name(option);
-            if (name.equals(option) && at >= arguments.size()) {
-                return "the value of " + option + " is missing";
-            }
-            var value = name.equals(option) ? arguments.get(at++) : option.substring(name.length() + 1);
-            switch (name) {
-                case "-f", "--file" -> script = value;
-                case "-m", "--message" -> message = value;
-                case "-c", "--cib" -> shadow = value;
-                case "-H", "--history" -> history = value;
-                case "--host" -> {
-                    try {
-                        remote = Optional.of(Remote.of(value, token));
-                    } catch (IllegalArgumentException e) {
-                        return String.valueOf(e.getMessage());
-                    }
-                }
-                case "--socket" -> socket = Path.of(value);
-                case "--settings" -> settings = Path.of(value);
-                case "-D", "--display" -> preferences = preferences.with(Preference.OUTPUT, value);
-                case "-o", "--opt" -> preferences = preferences.with(value);
-                default -> {
-                    var parsed = Durations.parse(value);
-                    if (parsed.isEmpty() || !parsed.get().isPositive()
-                            || parsed.get().compareTo(LONGEST) > 0) {
-                        return "'" + value + "' is not a time of at most 10min (60s, 2min, ...)";
-                    }
-                    limit = parsed.get();
-                }
-            }
-            return "";
+    private static Duration limit(String text) {
+        return Durations.parse(text).filter(limit -> limit.isPositive() && limit.compareTo(LONGEST) <= 0)
+                .orElseThrow(() -> Refusal
+                        .usage("'" + text + "' is not a time of at most 10min (60s, 2min, ...)"));
+    }
+
+    private static Colours colours(UserPreferences preferences) {
+        if (preferences.hasOutput("color-always")) {
+            return Colours.ALWAYS;
         }
+        return preferences.hasOutput("color") ? Colours.AUTO : Colours.NEVER;
     }
 }

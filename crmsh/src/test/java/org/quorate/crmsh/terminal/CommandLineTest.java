@@ -49,7 +49,8 @@ class CommandLineTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"--forse|unknown option '--forse'; did you mean '--force'?",
-            "-f|the value of -f is missing", "-t=1|unknown option '-t=1'",
+            "-f|the value of -f is missing", "-x|unknown option '-x'; see --help",
+            "--wait=1|--wait takes no value",
             "--timeout=1h|'1h' is not a time of at most 10min (60s, 2min, ...)",
             "--display=pink|output: 'pink' is not one of color, plain, color-always, uppercase",
             "--opt=wiat=yes|there is no option 'wiat'; did you mean 'wait'?",

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -43,7 +42,7 @@ record BackupCommands(Session session) {
             }
             var configuration = session.api().onCluster(() -> Workspace.read(session)).configuration();
             var secrets = new SealedTexts(session).opened(configuration);
-            var everything = new ReportOptions(Instant.EPOCH, Instant.now(), Map.of("-S", List.of()), "");
+            var everything = ReportOptions.ofThisNodeEver();
             ReportArchive.replace(target,
                     new BackupFile(status.source().cluster(), everything.until(), configuration, secrets,
                             new ReportContents(session, everything).collect()).encrypted(passphrase));

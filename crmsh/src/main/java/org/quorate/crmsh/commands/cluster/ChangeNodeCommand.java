@@ -16,13 +16,13 @@ import org.quorate.crmsh.commands.configure.Staging;
 import org.quorate.crmsh.commands.hosts.DaemonStarter;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Problem;
 import org.quorate.model.edit.ConfigurationEdit;
+import org.quorate.model.text.OptionParser;
 
 /** {@code cluster change-node}: this node leaves, and joins again under another name or address. */
 final class ChangeNodeCommand {
@@ -52,23 +52,24 @@ final class ChangeNodeCommand {
     }
 
     void run(Arguments arguments) {
-        var options = new CommandOptions(arguments, "--name -n=", "--interface -i=", "--token=", "--yes -y");
+        var options = arguments.options(new OptionParser().value("name", "-n").value("interface", "-i")
+                .value("token").flag("yes", "-y"));
         var before = settings.getOrDefault("node", "");
         var was = List.of(settings.getOrDefault("peer." + before, "").strip().split("\\s+", -1));
         if (was.size() < 3) {
             throw Refusal.because("this machine is no node: " + session.place().settings() + " does not name "
                     + "it");
         }
-        var name = options.value("--name").orElse(before);
-        var place = place(was, options.values("--interface"));
-        if (!NodeName.isValid(name) || options.words().size() != (options.has("--token") ? 1 : 0)) {
+        var name = options.text("name").orElse(before);
+        var place = place(was, options.all("interface"));
+        if (!NodeName.isValid(name) || options.words().size() != (options.has("token") ? 1 : 0)) {
             throw Refusal.usage(NodeName.isValid(name)
                     ? "change-node: expected --name NAME or -i INTERFACE|ADDRESS; a HOST needs --token"
                     : "'" + name + "' is not a node name");
         }
-        if (name.equals(before) && place.equals(was) && !options.has("--token")) {
+        if (name.equals(before) && place.equals(was) && !options.has("token")) {
             // An interrupted command may have written the new settings.
-            if (options.has("--name") || options.has("--interface")) {
+            if (options.has("name") || options.has("interface")) {
                 startIfInterrupted(name);
             }
             if (!DaemonStarter.answers(session.place()) || !finish(name)) {
@@ -77,13 +78,13 @@ final class ChangeNodeCommand {
             }
             return;
         }
-        if (!options.has("--yes") && !session.confirms("Services move away from this node, and the keys "
+        if (!options.has("yes") && !session.confirms("Services move away from this node, and the keys "
                 + "in the cluster's setup folder may stop working. Make " + before + " " + name + " "
                 + "at " + place.get(1) + "?")) {
             throw Refusal.because("nothing was done");
         }
         change(before, name, place,
-                options.value("--token").map(token -> new Ticket(options.words().getFirst(), token)));
+                options.text("token").map(token -> new Ticket(options.words().getFirst(), token)));
     }
 
     /** The kind and the addresses, with the ports that they had. */

@@ -15,12 +15,13 @@ import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.model.Problem;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.text.IpAddress;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /**
  * {@code cluster init} and {@code join}: run {@code quorated setup}, copy each node's folder through ssh and
@@ -33,8 +34,6 @@ final class ClusterBootstrap {
     /** The data folder of a node whose settings are in the usual place. */
     static final String DATA = "/var/lib/quorate";
     private static final int FIRST_TOKENS = 2;
-    private static final List<String> COMMON = List.of("--yes -y", "--quiet -q", "--interface -i=",
-            "--watchdog -w=", "--use-ssh-agent", "--no-overwrite-sshkey");
 
     private final Session session;
     private final Hosts hosts;
@@ -49,20 +48,22 @@ final class ClusterBootstrap {
     }
 
     void init(Arguments arguments) {
-        var options = options(arguments, "--name -n=", "--node --nodes -N=", "--admin-ip -A=",
-                "--arbiter --qnetd-hostname=", "--transport -t=", "--unicast -u", "--enable-sbd -S",
-                "--sbd-device -s=", "--ocfs2-device --gfs2-device -o -g=", "--cluster-lvm2 -C",
-                "--mount-point -m=");
-        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
-        var links = options.has("--interface") ? here.interfaces() : List.<String>of();
+        var options = options(arguments,
+                new OptionParser().value("name", "-n").value("node", "--nodes", "-N").value("admin-ip", "-A")
+                        .value("arbiter", "--qnetd-hostname").value("transport", "-t").flag("unicast", "-u")
+                        .flag("enable-sbd", "-S").value("sbd-device", "-s")
+                        .value("ocfs2-device", "--gfs2-device", "-o", "-g").flag("cluster-lvm2", "-C")
+                        .value("mount-point", "-m"));
+        var here = NewNode.probe(hosts, Hosts.HERE, options.all("interface"), settings);
+        var links = options.has("interface") ? here.interfaces() : List.<String>of();
         var nodes = new ArrayList<>(List.of(here));
-        options.values("--node").stream().flatMap(value -> Arrays.stream(value.strip().split("[ ,;]+")))
+        options.all("node").stream().flatMap(value -> Arrays.stream(value.strip().split("[ ,;]+")))
                 .distinct().filter(host -> !host.replaceFirst(".*@", "").equals(here.name()))
                 .forEach(host -> nodes.add(NewNode.probe(hosts, host, links, settings)));
         var words = new ArrayList<>(List.of("quorated", "setup", "--cluster",
-                options.value("--name").orElse("hacluster"), "--out", setup.toString()));
+                options.text("name").orElse("hacluster"), "--out", setup.toString()));
         nodes.forEach(node -> words.add(node.setupWord()));
-        for (var host : options.values("--arbiter")) {
+        for (var host : options.all("arbiter")) {
             nodes.add(NewNode.probe(hosts, host, links, settings));
             words.addAll(List.of("--arbiter", nodes.getLast().setupWord()));
         }
@@ -77,7 +78,7 @@ final class ClusterBootstrap {
         if (nodes.size() == 1) {
             printTokens();
         }
-        options.value("--admin-ip")
+        options.text("admin-ip")
                 .ifPresent(
                         ip -> hosts
                                 .run(Hosts.HERE, hosts.crm("configure", "primitive", "admin-ip",
@@ -110,14 +111,15 @@ final class ClusterBootstrap {
     }
 
     void join(Arguments arguments) {
-        var options = options(arguments, "--cluster-node -c=", "--arbiter", "--token=");
-        if (options.has("--token")) {
+        var options = options(arguments,
+                new OptionParser().value("cluster-node", "-c").flag("arbiter").value("token"));
+        if (options.has("token")) {
             joinWithToken(options);
             return;
         }
-        var seed = options.value("--cluster-node").orElseThrow(
+        var seed = options.text("cluster-node").orElseThrow(
                 () -> Refusal.usage("join: paste a line of 'crm cluster token', or use ssh: -c [USER@]HOST"));
-        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
+        var here = NewNode.probe(hosts, Hosts.HERE, options.all("interface"), settings);
         hosts.run(seed, Hosts.line("test", "-d", setup.resolve("ca").toString()) + " || { "
                 + Hosts.line("echo",
                         "the CA is not in " + setup
@@ -126,7 +128,7 @@ final class ClusterBootstrap {
         confirm(options, "Join the cluster of " + seed + " as " + here.setupWord() + "?");
         var places = " " + places(here);
         var added = hosts.run(seed, hosts.crm("cluster", "add", "--json", here.name())
-                + (options.has("--arbiter") ? " arbiter" : "") + places).orRefuse();
+                + (options.has("arbiter") ? " arbiter" : "") + places).orRefuse();
         var voter = JsonAt.root(Json.read(added.bytes())).as(VotersChanged.class).awaited().getFirst();
         try {
             hosts.run(seed,
@@ -149,19 +151,19 @@ final class ClusterBootstrap {
                 .toArray(String[]::new));
     }
 
-    private void joinWithToken(CommandOptions options) {
-        var host = Stream.concat(options.words().stream(), options.values("--cluster-node").stream())
+    private void joinWithToken(Given options) {
+        var host = Stream.concat(options.words().stream(), options.all("cluster-node").stream())
                 .toList();
         if (host.size() != 1) {
             throw Refusal.usage("join: expected HOST --token TOKEN, as 'crm cluster token' prints it");
         }
-        var here = NewNode.probe(hosts, Hosts.HERE, options.values("--interface"), settings);
+        var here = NewNode.probe(hosts, Hosts.HERE, options.all("interface"), settings);
         var enrolled = hosts.run(Hosts.HERE,
                 Hosts.program("quorated", "enrol", settings.toString(), isUsualPlace() ? DATA : "data",
                         host.getFirst(), watchdog(options).orElse(""), "", here.name(),
-                        options.has("--arbiter") ? "arbiter" : "node")
+                        options.has("arbiter") ? "arbiter" : "node")
                         + " " + places(here),
-                options.value("--token").orElse("").getBytes(StandardCharsets.UTF_8));
+                options.text("token").orElse("").getBytes(StandardCharsets.UTF_8));
         if (enrolled.exit() != 0) {
             throw Refusal.because("not joined: " + enrolled.error());
         }
@@ -172,13 +174,13 @@ final class ClusterBootstrap {
         return settings.equals(DaemonPlace.SETTINGS);
     }
 
-    private static Optional<String> watchdog(CommandOptions options) {
-        return options.value("--watchdog")
-                .or(() -> Optional.of("auto").filter(_ -> options.has("--enable-sbd")));
+    private static Optional<String> watchdog(Given options) {
+        return options.text("watchdog")
+                .or(() -> Optional.of("auto").filter(_ -> options.has("enable-sbd")));
     }
 
     /** Continues a command line, and adds the watchdog to the settings. */
-    private String watchdogLine(CommandOptions options) {
+    private String watchdogLine(Given options) {
         return watchdog(options)
                 .map(device -> " && " + Hosts.line("echo", "watchdog = " + device) + " >>"
                         + Hosts.line(settings.toString()))
@@ -186,22 +188,22 @@ final class ClusterBootstrap {
     }
 
     /** Parses the options, and refuses unsupported ones before anything is changed. */
-    private CommandOptions options(Arguments arguments, String... own) {
-        var options = new CommandOptions(arguments,
-                Stream.concat(COMMON.stream(), Stream.of(own)).toArray(String[]::new));
-        if (!options.words().isEmpty() && !options.has("--token")) {
+    private Given options(Arguments arguments, OptionParser own) {
+        var options = arguments.options(own.flag("yes", "-y").flag("quiet", "-q").value("interface", "-i")
+                .value("watchdog", "-w").flag("use-ssh-agent").flag("no-overwrite-sshkey"));
+        if (!options.words().isEmpty() && !options.has("token")) {
             throw Refusal.because(options.words().getFirst() + ": " + insteadOf(options.words().getFirst()));
         }
-        if (options.has("--sbd-device")) {
+        if (options.has("sbd-device")) {
             throw Refusal.because(insteadOf("sbd") + "; -S sets the watchdog up");
         }
-        if (Stream.of("--ocfs2-device", "--cluster-lvm2", "--mount-point").anyMatch(options::has)) {
+        if (Stream.of("ocfs2-device", "cluster-lvm2", "mount-point").anyMatch(options::has)) {
             throw Refusal.because(insteadOf("ocfs2"));
         }
-        if (options.value("--admin-ip").filter(ip -> IpAddress.parse(ip).isEmpty()).isPresent()) {
+        if (options.text("admin-ip").filter(ip -> IpAddress.parse(ip).isEmpty()).isPresent()) {
             throw Refusal.usage("-A takes an IP address, such as 10.0.0.100");
         }
-        if (options.value("--watchdog").filter(device -> !device.matches("auto|/[\\w/.-]+")).isPresent()) {
+        if (options.text("watchdog").filter(device -> !device.matches("auto|/[\\w/.-]+")).isPresent()) {
             throw Refusal.usage("-w takes auto or a device, such as /dev/watchdog0");
         }
         if (!settings.endsWith("quorated.conf")) {
@@ -225,14 +227,14 @@ final class ClusterBootstrap {
         };
     }
 
-    private void confirm(CommandOptions options, String question) {
-        if (!options.has("--yes") && !session.confirms(question)) {
+    private void confirm(Given options, String question) {
+        if (!options.has("yes") && !session.confirms(question)) {
             throw Refusal.because("nothing done");
         }
     }
 
     /** Copies a node's folder from the host that made it. */
-    private void install(String from, NewNode node, CommandOptions options) {
+    private void install(String from, NewNode node, Given options) {
         var source = setup.resolve(node.name()).toString();
         var folder = String.valueOf(settings.getParent());
         var archive = hosts.run(from, Hosts.line("tar", "-C", source, "-cf", "-", ".")).orRefuse();

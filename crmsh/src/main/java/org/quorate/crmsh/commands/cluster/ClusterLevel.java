@@ -14,7 +14,6 @@ import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
 import org.quorate.crmsh.commands.hosts.DaemonStarter;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Level;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
@@ -22,6 +21,8 @@ import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.status.NodeLine;
 import org.quorate.status.QuorumStatus;
 
@@ -35,9 +36,8 @@ public final class ClusterLevel implements Level {
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
     private static final Duration LONGEST = Duration.ofMinutes(10);
 
-    private static final String ALL = "--all";
-    private static final String TIMEOUT = "--timeout";
-    private static final String SETTINGS = "--settings";
+    private static final String TIMEOUT = "timeout";
+    private static final String SETTINGS = "settings";
 
     private final Session session;
     private final List<ShellCommand> commands;
@@ -107,7 +107,7 @@ public final class ClusterLevel implements Level {
     }
 
     private void start(Arguments arguments) {
-        var options = new CommandOptions(arguments, ALL, SETTINGS + "=");
+        var options = arguments.options(new OptionParser().flag("all").value(SETTINGS));
         if (ClusterServices.namesNodes(options)) {
             at(options,
                     there -> new ClusterServices(there, session.options().limit()).start(options.words()));
@@ -117,10 +117,10 @@ public final class ClusterLevel implements Level {
     }
 
     private void stop(Arguments arguments) {
-        var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
-        var given = options.value(TIMEOUT).map(_ -> limit(options, LONGEST));
+        var options = arguments.options(new OptionParser().flag("all").value(TIMEOUT).value(SETTINGS));
+        var given = options.text(TIMEOUT).map(_ -> limit(options, LONGEST));
         if (ClusterServices.namesNodes(options)) {
-            var timeout = given.map(time -> List.of(TIMEOUT, Durations.text(time))).orElse(List.of());
+            var timeout = given.map(time -> List.of("--" + TIMEOUT, Durations.text(time))).orElse(List.of());
             at(options, there -> new ClusterServices(there, given.orElseGet(() -> ShutdownLimit.of(there)))
                     .stop(options.words(), timeout));
             return;
@@ -142,7 +142,7 @@ public final class ClusterLevel implements Level {
 
     /** Restarts only the daemon. Resources keep running. */
     private void restart(Arguments arguments) {
-        var options = new CommandOptions(arguments, ALL, TIMEOUT + "=", SETTINGS + "=");
+        var options = arguments.options(new OptionParser().flag("all").value(TIMEOUT).value(SETTINGS));
         var limit = limit(options, RESTART_LIMIT);
         if (ClusterServices.namesNodes(options)) {
             at(options, there -> new ClusterServices(there, limit).restart(options.words()));
@@ -163,12 +163,12 @@ public final class ClusterLevel implements Level {
         });
     }
 
-    private static Optional<Path> settings(CommandOptions options) {
-        return options.value(SETTINGS).map(Path::of);
+    private static Optional<Path> settings(Given options) {
+        return options.text(SETTINGS).map(Path::of);
     }
 
     /** Runs the work against the daemon that {@code --settings} selects; by default the session's daemon. */
-    private void at(CommandOptions options, Consumer<Session> work) {
+    private void at(Given options, Consumer<Session> work) {
         var settings = settings(options);
         if (settings.isEmpty()) {
             work.accept(session);
@@ -226,8 +226,8 @@ public final class ClusterLevel implements Level {
     }
 
     private void waitIdle(Arguments arguments) {
-        var options = new CommandOptions(arguments, TIMEOUT + "=", SETTINGS + "=");
-        if (options.words().size() > (options.value(TIMEOUT).isPresent() ? 0 : 1)) {
+        var options = arguments.options(new OptionParser().value(TIMEOUT).value(SETTINGS));
+        if (options.words().size() > (options.text(TIMEOUT).isPresent() ? 0 : 1)) {
             throw Refusal.usage(arguments.command() + ": expected an option, got '"
                     + options.words().getLast() + "'");
         }
@@ -237,7 +237,7 @@ public final class ClusterLevel implements Level {
     }
 
     private void status(Arguments arguments) {
-        at(onlyOptions(arguments, SETTINGS + "="),
+        at(onlySettings(arguments),
                 arguments.wantsJson()
                         ? there -> there.say(there.clusterStatusJson().value())
                         : ClusterLevel::status);
@@ -272,8 +272,8 @@ public final class ClusterLevel implements Level {
                 + (hears.isEmpty() ? "" : ", hears " + String.join(" ", hears));
     }
 
-    private static CommandOptions onlyOptions(Arguments arguments, String... known) {
-        var options = new CommandOptions(arguments, known);
+    private static Given onlySettings(Arguments arguments) {
+        var options = arguments.options(new OptionParser().value(SETTINGS));
         if (!options.words().isEmpty()) {
             throw Refusal.usage(
                     arguments.command() + ": expected an option, got '" + options.words().getFirst() + "'");
@@ -281,8 +281,8 @@ public final class ClusterLevel implements Level {
         return options;
     }
 
-    private static Duration limit(CommandOptions options, Duration otherwise) {
-        return options.value(TIMEOUT).map(ClusterLevel::limit).orElse(otherwise);
+    private static Duration limit(Given options, Duration otherwise) {
+        return options.text(TIMEOUT).map(ClusterLevel::limit).orElse(otherwise);
     }
 
     private static Duration limit(String word) {

@@ -10,11 +10,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.quorate.crmsh.commands.hosts.Errands;
 import org.quorate.crmsh.commands.hosts.Hosts;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Replies;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.model.text.Durations;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.status.ClusterStatus;
@@ -44,11 +44,11 @@ final class ClusterServices {
     }
 
     /** Whether the command has {@code --all} or nodes. Refuses both together. */
-    static boolean namesNodes(CommandOptions options) {
-        if (options.has("--all") && !options.words().isEmpty()) {
+    static boolean namesNodes(Given options) {
+        if (options.has("all") && !options.words().isEmpty()) {
             throw Refusal.usage("give either --all or nodes, not both");
         }
-        return options.has("--all") || !options.words().isEmpty();
+        return options.has("all") || !options.words().isEmpty();
     }
 
     void start(List<String> named) {

@@ -10,12 +10,12 @@ import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.hosts.NodeSettings;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.language.TextDiff;
+import org.quorate.model.text.OptionParser;
 
 /** {@code cluster run}, {@code copy}, {@code diff}, {@code enable} and {@code disable}. */
 final class RemoteCommands {
@@ -43,7 +43,7 @@ final class RemoteCommands {
     }
 
     private void systemctl(String verb, Arguments arguments) {
-        var options = new CommandOptions(arguments, "--all");
+        var options = arguments.options(new OptionParser().flag("all"));
         var hosts = new Hosts(session);
         var nodes = ClusterServices.namesNodes(options)
                 ? hosts.nodes(options.words())
@@ -73,7 +73,7 @@ final class RemoteCommands {
 
     /** Compares with the first node. One named node is compared with this one. */
     private void diff(Arguments arguments) {
-        var options = new CommandOptions(arguments, "--checksum");
+        var options = arguments.options(new OptionParser().flag("checksum"));
         var words = options.words();
         if (words.isEmpty()) {
             throw Refusal.usage("diff: the file is missing");
@@ -84,12 +84,12 @@ final class RemoteCommands {
             nodes.addFirst(hosts.self());
         }
         var results = hosts.runOnAll(List.copyOf(nodes), Hosts.line(
-                options.has("--checksum") ? "sha256sum" : "cat", absolute(words.getFirst()).toString()));
+                options.has("checksum") ? "sha256sum" : "cat", absolute(words.getFirst()).toString()));
         Hosts.refuseFailures(results);
         var first = results.getFirst();
         var lines = new ArrayList<String>();
         for (var result : results) {
-            if (options.has("--checksum")) {
+            if (options.has("checksum")) {
                 lines.add(result.host() + ": " + result.text().strip());
             } else if (!Arrays.equals(first.bytes(), result.bytes())) {
                 lines.addAll(List.of("--- " + first.host(), "+++ " + result.host()));

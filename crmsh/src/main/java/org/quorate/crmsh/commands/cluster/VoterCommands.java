@@ -8,13 +8,13 @@ import java.util.Optional;
 import org.quorate.codec.ClusterReplies.VotersChanged;
 import org.quorate.codec.Json;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.NodeName;
+import org.quorate.model.text.OptionParser;
 import org.quorate.model.text.Suggestion;
 import org.quorate.state.Voter;
 import org.quorate.status.NodeLine;
@@ -71,11 +71,11 @@ final class VoterCommands {
     }
 
     void remove(Arguments arguments) {
-        var options = new CommandOptions(arguments, "--cluster-node -c=", "--force -F", "--yes -y",
-                "--quiet -q", "--qdevice");
+        var options = arguments.options(new OptionParser().value("cluster-node", "-c").flag("force", "-F")
+                .flag("yes", "-y").flag("quiet", "-q").flag("qdevice"));
         var names = new LinkedHashSet<>(options.words());
-        names.addAll(options.values("--cluster-node"));
-        if (options.has("--qdevice")) {
+        names.addAll(options.all("cluster-node"));
+        if (options.has("qdevice")) {
             session.clusterStatus().nodes().stream().filter(NodeLine::isArbiter)
                     .forEach(node -> names.add(node.name()));
         }
@@ -86,7 +86,7 @@ final class VoterCommands {
         for (var name : names) {
             // The change before the first may be that of an interrupted command.
             awaitSettledVoters(name.equals(names.getFirst()) ? SETTLING : session.options().limit());
-            if (options.has("--force")) {
+            if (options.has("force")) {
                 stopForRemoval(name);
             }
             remove(name);

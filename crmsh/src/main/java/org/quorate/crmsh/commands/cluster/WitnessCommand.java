@@ -8,18 +8,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.quorate.codec.ClusterReplies.WitnessRemoved;
 import org.quorate.codec.ClusterReplies.WitnessShown;
 import org.quorate.codec.ClusterReplies.WitnessedNode;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.ExitStatus;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /** {@code cluster witness}: adds, shows or removes the disk or object by which nodes fence each other. */
 record WitnessCommand(Session session) {
@@ -29,9 +29,9 @@ record WitnessCommand(Session session) {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String METADATA_SERVICE = "http://169.254.169.254";
     /** The parameter that each option sets. */
-    private static final Map<String, String> PARAMETERS = Map.of("--endpoint", "endpoint", "--region",
-            "region", "--access-key", "access_key", "--identity-endpoint", "identity", "--client-id",
-            "client_id", "--proxy", "proxy", "--ca-file", "ca_file");
+    private static final Map<String, String> PARAMETERS = Map.of("endpoint", "endpoint", "region",
+            "region", "access-key", "access_key", "identity-endpoint", "identity", "client-id",
+            "client_id", "proxy", "proxy", "ca-file", "ca_file");
 
     ShellCommand command() {
         return ShellCommand.of("witness", "add <disk> ...|add <url> [<option> ...]|status|remove",
@@ -66,27 +66,26 @@ record WitnessCommand(Session session) {
     }
 
     private JsonAt add(Arguments arguments) {
-        var options = new CommandOptions(arguments,
-                Stream.concat(Stream.of("--force", "--identity"),
-                        PARAMETERS.keySet().stream().sorted().map(name -> name + "="))
-                        .toArray(String[]::new));
+        var known = new OptionParser().flag("force").flag("identity");
+        PARAMETERS.keySet().forEach(known::value);
+        var options = arguments.options(known);
         var parameters = parameters(options);
         confirm("Each node arms its watchdog.");
         // crm --force only answers questions. Destroying data takes the command's own option.
         return session.api()
                 .accept(session.api().tryPost(PATH + "/add", Json.object()
-                        .put("parameters", Json.texts(parameters)).put("force", options.has("--force")),
+                        .put("parameters", Json.texts(parameters)).put("force", options.has("force")),
                         LIMIT));
     }
 
-    private Map<String, String> parameters(CommandOptions options) {
+    private Map<String, String> parameters(Given options) {
         var places = options.words().subList(1, options.words().size());
         var parameters = new TreeMap<String, String>();
-        if (options.has("--identity")) {
+        if (options.has("identity")) {
             parameters.put("identity", METADATA_SERVICE);
         }
         PARAMETERS.forEach(
-                (option, name) -> options.value(option).ifPresent(value -> parameters.put(name, value)));
+                (option, name) -> options.text(option).ifPresent(value -> parameters.put(name, value)));
         if (!places.isEmpty() && places.stream().allMatch(place -> place.startsWith("/"))) {
             if (!parameters.isEmpty()) {
                 throw Refusal.usage("witness add: a disk takes no option but --force");

@@ -33,6 +33,7 @@ import org.quorate.drawing.DotDrawing;
 import org.quorate.drawing.PlanGraph;
 import org.quorate.drawing.SvgDrawing;
 import org.quorate.model.Configuration;
+import org.quorate.model.text.OptionParser;
 import org.quorate.pacemaker.SavedStatus;
 import org.quorate.policy.Plan;
 import org.quorate.policy.Policy;
@@ -95,7 +96,7 @@ public final class SimulateCommand {
     private static SimulateOptions options(List<String> words) {
         try {
             return SimulateArguments.read(words);
-        } catch (SimulateArguments.Wrong e) {
+        } catch (OptionParser.Misuse e) {
             throw Refusal.usage("simulate: " + e.getMessage());
         }
     }

@@ -26,13 +26,14 @@ import org.quorate.crmsh.history.TimeWords;
 import org.quorate.history.ConfigurationVersion;
 import org.quorate.history.HistoryEvent;
 import org.quorate.model.Problem;
+import org.quorate.model.text.OptionParser;
 import org.quorate.model.text.Suggestion;
 
 /** {@code crm history}: the cluster's past decisions and their results. */
 public final class HistoryLevel implements Level {
 
-    private static final List<String> OPTIONS = List.of("--since", "--until", "--resource", "--node",
-            "--json");
+    private static final OptionParser FILTERS = new OptionParser().value("since").value("until")
+            .value("resource").value("node");
 
     private final Session session;
     private final HistoryScope scope;
@@ -47,11 +48,11 @@ public final class HistoryLevel implements Level {
                         Arity.ANY, this::events),
                 ShellCommand.of("resource", "<rsc> [<rsc> ...]", Arity.atLeast(1),
                         words -> show(words,
-                                chosen(words.texts().stream().map(id -> "--resource=" + id).toList())))
+                                chosen(scope.from(), scope.until(), words.texts(), List.of())))
                         .withJson(),
                 ShellCommand.of("node", "<node> [<node> ...]", Arity.atLeast(1),
                         words -> show(words,
-                                chosen(words.texts().stream().map(name -> "--node=" + name).toList())))
+                                chosen(scope.from(), scope.until(), List.of(), words.texts())))
                         .withJson(),
                 ShellCommand.of("incident", "[<number>]", Arity.of(0, 1), this::incident).withJson(),
                 ShellCommand.of("incidents", "", Arity.NONE,
@@ -75,7 +76,14 @@ public final class HistoryLevel implements Level {
     }
 
     private void events(Arguments arguments) {
-        show(arguments, chosen(arguments.texts()));
+        var given = arguments.options(FILTERS);
+        if (!given.words().isEmpty()) {
+            throw Refusal.usage("events: expected an option, got '" + given.words().getFirst() + "'");
+        }
+        show(arguments,
+                chosen(given.text("since").map(PastQueries::time).orElse(scope.from()),
+                        given.text("until").map(PastQueries::time).orElse(scope.until()),
+                        given.all("resource"), given.all("node")));
     }
 
     private void show(Arguments arguments, List<HistoryEvent> events) {
@@ -94,22 +102,8 @@ public final class HistoryLevel implements Level {
         }
     }
 
-    private List<HistoryEvent> chosen(List<String> typed) {
-        var since = scope.from();
-        var until = scope.until();
-        var resources = new ArrayList<String>();
-        var nodes = new ArrayList<String>();
-        for (var words = PastQueries.options(typed); !words.isEmpty();) {
-            var option = words.remove();
-            switch (option) {
-                case "--since" -> since = PastQueries.time(PastQueries.value(option, words));
-                case "--until" -> until = PastQueries.time(PastQueries.value(option, words));
-                case "--resource" -> resources.add(PastQueries.value(option, words));
-                case "--node" -> nodes.add(PastQueries.value(option, words));
-                default -> throw Refusal
-                        .usage("events: unknown option '" + option + "'" + Suggestion.hint(option, OPTIONS));
-            }
-        }
+    private List<HistoryEvent> chosen(Instant since, Instant until, List<String> resources,
+            List<String> nodes) {
         HistoryScope.checkFrame(since, until);
         var events = scope.events("&since=" + since + "&until=" + until
                 + PastQueries.query("resource", resources.isEmpty() ? resources : matching(resources))

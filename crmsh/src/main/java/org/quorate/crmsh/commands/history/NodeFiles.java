@@ -33,7 +33,7 @@ record NodeFiles(Session session, ReportOptions options) {
         var missing = new ArrayList<String>();
         var sources = new TreeMap<>(
                 Map.of(LOG, session.place().log(), "quorated.conf", session.place().settings()));
-        options.all("-E")
+        options.all("E")
                 .forEach(name -> sources.put("extra-" + name.replaceAll("[^\\w.-]", "_"), Path.of(name)));
         if (session.api().tryGet("/v1/status", PastQueries.LIMIT) instanceof CallResult.Done(var status)) {
             files.put("status.txt", PastQueries.status(status) + "\n");
@@ -49,7 +49,7 @@ record NodeFiles(Session session, ReportOptions options) {
                 .map(name -> name + ": " + System.getProperty(name) + "\n").collect(Collectors.joining())
                 + "processors: " + Runtime.getRuntime().availableProcessors() + "\nclock: " + Instant.now()
                 + "\n");
-        sources.values().removeIf(path -> options.all("-e").contains(path.toString()));
+        sources.values().removeIf(path -> options.all("e").contains(path.toString()));
         sources.forEach((name, path) -> {
             try {
                 files.put(name, LogExcerpt.of(path, options.from(), options.until()));
@@ -62,20 +62,20 @@ record NodeFiles(Session session, ReportOptions options) {
 
     /** Collects the files of another node. An option for ssh asks for that way. */
     Found of(String node) throws IOException {
-        var words = new ArrayList<>(List.of("report", ReportOptions.NODE_FILES, "-f",
+        var words = new ArrayList<>(List.of("report", "--" + ReportOptions.NODE_FILES, "-f",
                 options.from().toString(), "-t", options.until().toString()));
-        for (var option : List.of("-E", "-e")) {
-            options.all(option).forEach(file -> words.addAll(List.of(option, file)));
+        for (var option : List.of("E", "e")) {
+            options.all(option).forEach(file -> words.addAll(List.of("-" + option, file)));
         }
         var ssh = new ArrayList<String>();
 
-        for (var word : options.words("-X")) {
+        for (var word : options.words("X")) {
             // crmsh accepts Name=value; its older versions accept raw ssh options.
             boolean isBare = word.matches("\\w+=.*") && (ssh.isEmpty() || !ssh.getLast().equals("-o"));
             ssh.add(isBare ? "-o" + word : word);
         }
         var hosts = new Hosts(session, ssh);
-        var login = options.has("-u") ? options.all("-u").getLast() + "@" + node : node;
+        var login = options.has("u") ? options.all("u").getLast() + "@" + node : node;
         var command = words.toArray(String[]::new);
         var finished = login.equals(node) && ssh.isEmpty()
                 ? new Errands(session, hosts, session.options().limit()).ask(node, command)

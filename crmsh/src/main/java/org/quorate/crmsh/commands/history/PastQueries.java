@@ -4,7 +4,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -75,21 +74,6 @@ final class PastQueries {
         return values.stream()
                 .map(value -> "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))
                 .collect(Collectors.joining());
-    }
-
-    /** The words, with {@code --name=value} split in two. */
-    static ArrayDeque<String> options(List<String> words) {
-        var split = new ArrayDeque<String>();
-        words.forEach(word -> split.addAll(List.of(word.split("=", word.startsWith("--") ? 2 : 1))));
-        return split;
-    }
-
-    /** Takes the value of an option from the words that are left. */
-    static String value(String option, ArrayDeque<String> words) {
-        if (words.isEmpty()) {
-            throw Refusal.usage(option + " needs a value");
-        }
-        return words.remove();
     }
 
     static List<String> diff(Session session, Configuration before, Configuration after) {

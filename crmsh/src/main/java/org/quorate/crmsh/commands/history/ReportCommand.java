@@ -37,16 +37,16 @@ public record ReportCommand(Session session) {
         try {
             var folder = Path.of(options.destination().replaceFirst("\\.tar\\.gz$", "")).toAbsolutePath()
                     .normalize();
-            var target = options.has("-d") ? folder : Path.of(folder + SUFFIX);
+            var target = options.has("d") ? folder : Path.of(folder + SUFFIX);
             check(options, target);
             var files = contents.get();
-            if (options.has("-d")) {
+            if (options.has("d")) {
                 delete(target);
                 ReportArchive.spread(target, files);
             } else {
                 ReportArchive.pack(target, String.valueOf(folder.getFileName()), files, Instant.now());
             }
-            if (options.has("-v")) {
+            if (options.has("v")) {
                 files.keySet().forEach(session::say);
             }
             session.say("The report is saved in " + target);
@@ -63,11 +63,11 @@ public record ReportCommand(Session session) {
         if (!Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        if (options.has("-d") && !(Files.exists(target.resolve(SavedReport.DESCRIPTION))
+        if (options.has("d") && !(Files.exists(target.resolve(SavedReport.DESCRIPTION))
                 && Files.isDirectory(target.resolve("nodes")))) {
             throw Refusal.because(target + " exists and is not a report; name another directory");
         }
-        if (!options.has("-Z")) {
+        if (!options.has("Z")) {
             throw Refusal.because(target + " exists; name another, or replace it with -Z");
         }
     }

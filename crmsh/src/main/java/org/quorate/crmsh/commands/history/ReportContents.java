@@ -58,7 +58,7 @@ public final class ReportContents {
     }
 
     public SortedMap<String, String> collect() {
-        var patterns = options.words("-p").stream().map(PastQueries::pattern).toList();
+        var patterns = options.words("p").stream().map(PastQueries::pattern).toList();
         ask(STATUS, "");
         var self = status().map(status -> status.source().node()).orElse("local");
         var nodes = nodes(self);
@@ -74,7 +74,7 @@ public final class ReportContents {
         render();
         nodes.forEach(node -> collectNode(node, self, redaction));
         files.keySet().removeIf(
-                name -> options.all("-e").stream().anyMatch(each -> ("/" + name).endsWith("/" + each)));
+                name -> options.all("e").stream().anyMatch(each -> ("/" + name).endsWith("/" + each)));
         missing.replaceAll(redaction::of);
         missing.forEach(why -> session.screen().errorLine("warning: not in the report: " + why));
         put(SavedReport.DESCRIPTION, Stream.concat(Stream.of("Quorate cluster report. Times are in UTC.",
@@ -86,7 +86,7 @@ public final class ReportContents {
     }
 
     private List<String> nodes(String self) {
-        var named = options.words("-n");
+        var named = options.words("n");
         var all = status().map(ClusterStatus::nodeNames);
         for (var name : named) {
             if (!NodeName.isValid(name) || !all.orElse(named).contains(name)) {
@@ -94,7 +94,7 @@ public final class ReportContents {
                         "there is no node '" + name + "'" + Suggestion.hint(name, all.orElse(List.of())));
             }
         }
-        return options.has("-S") ? List.of(self) : named.isEmpty() ? all.orElse(List.of(self)) : named;
+        return options.has("S") ? List.of(self) : named.isEmpty() ? all.orElse(List.of(self)) : named;
     }
 
     private void ask(String call, String query) {
@@ -123,7 +123,7 @@ public final class ReportContents {
         ask(EVENTS, "?detail=1&since=" + options.from() + "&until=" + options.until());
         reply(EVENTS).map(reply -> reply.as(PastEvents.class).omitted()).filter(count -> count > 0)
                 .ifPresent(count -> missing.add(count + " older events; choose a shorter time frame"));
-        if (options.has("-Q")) {
+        if (options.has("Q")) {
             return;
         }
         // The oldest comes first, because the daemon goes on from the state that it has last replayed.

@@ -2,51 +2,43 @@ package org.quorate.crmsh.commands.history;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.history.TimeWords;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 
 /**
  * The arguments of {@code crm report}.
- *
- * @param given the values of each option, by its short form
+
  */
-public record ReportOptions(Instant from, Instant until, Map<String, List<String>> given,
+public record ReportOptions(Instant from, Instant until, Given given,
         String destination) {
 
     /** Prints this node's files as JSON. A report on another node calls it through ssh. */
-    static final String NODE_FILES = "--node-files";
+    static final String NODE_FILES = "node-files";
 
-    private static final List<String> VALUED = List.of("-f", "-t", "-n", "-u", "-X", "-E", "-e", "-p");
-    private static final List<String> FLAGS = List.of("-s", "-Q", "-d", "-Z", "-S", "-v", NODE_FILES);
+    private static final OptionParser KNOWN = new OptionParser().value("f").value("t").value("n").value("u")
+            .value("X").value("E").value("e").value("p").flag("s").flag("Q").flag("d").flag("Z").flag("S")
+            .flag("v").flag(NODE_FILES);
+
+    /** All that this node has recorded, and nothing of the others. */
+    public static ReportOptions ofThisNodeEver() {
+        return new ReportOptions(Instant.EPOCH, Instant.now(), KNOWN.parse(List.of("-S")), "");
+    }
 
     static ReportOptions read(List<String> typed) {
-        var given = new HashMap<String, List<String>>();
-        var names = new ArrayList<String>();
-        for (var words = PastQueries.options(typed); !words.isEmpty();) {
-            var word = words.remove();
-            if (word.matches("-[a-zA-Z].+")) {
-                words.push((VALUED.contains(word.substring(0, 2)) ? "" : "-") + word.substring(2));
-                word = word.substring(0, 2);
-            }
-            if (VALUED.contains(word)) {
-                given.computeIfAbsent(word, _ -> new ArrayList<>()).add(PastQueries.value(word, words));
-            } else if (FLAGS.contains(word)) {
-                given.put(word, List.of());
-            } else if (word.startsWith("-") || word.isEmpty() || !names.isEmpty()) {
-                throw Refusal.usage("report: unexpected '" + word + "'; see: crm help report");
-            } else {
-                names.add(word);
-            }
+        var given = KNOWN.parseLeniently(typed);
+        var names = given.words();
+        if (!given.problems().isEmpty()) {
+            throw Refusal.usage("report: " + given.problems().getFirst());
         }
-        var until = PastQueries.time(given.getOrDefault("-t", List.of("now")).getLast());
-        var from = given.containsKey("-f")
-                ? PastQueries.time(given.get("-f").getLast())
-                : until.minus(Duration.ofHours(12));
+        if (names.size() > 1 || names.contains("")) {
+            throw Refusal.usage("report: unexpected '" + names.getLast() + "'; see: crm help report");
+        }
+        var until = PastQueries.time(given.text("t").orElse("now"));
+        var from = given.text("f").map(PastQueries::time).orElseGet(() -> until.minus(Duration.ofHours(12)));
         HistoryScope.checkFrame(from, until);
         var stamp = TimeWords.local().text(until).replaceAll(":|\\.\\d+", "").replace(' ', '-');
         return new ReportOptions(from, until, given,
@@ -54,11 +46,11 @@ public record ReportOptions(Instant from, Instant until, Map<String, List<String
     }
 
     boolean has(String option) {
-        return given.containsKey(option);
+        return given.has(option);
     }
 
     List<String> all(String option) {
-        return given.getOrDefault(option, List.of());
+        return given.all(option);
     }
 
     /** The values of an option that also accepts a space-separated list. */

@@ -10,12 +10,13 @@ import org.quorate.codec.Json;
 import org.quorate.codec.RehearsalReplies.DrillPlan;
 import org.quorate.codec.RehearsalReplies.ServiceFate;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.display.Seconds;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.state.Mishap;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
@@ -38,7 +39,7 @@ public record DrillCommand(Session session) {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
     public void run(Arguments arguments) {
-        var options = new CommandOptions(arguments, "--check=", "--yes -y");
+        var options = arguments.options(new OptionParser().value("check").flag("yes", "-y"));
         if (options.words().size() != 2) {
             throw Refusal.usage("usage: crm drill " + USAGE);
         }
@@ -52,7 +53,7 @@ public record DrillCommand(Session session) {
         if (!arguments.wantsJson()) {
             tell(plan);
         }
-        if (!options.has("--check")) {
+        if (!options.has("check")) {
             if (arguments.wantsJson()) {
                 session.say(reply.value());
             } else {
@@ -61,7 +62,7 @@ public record DrillCommand(Session session) {
             }
             return;
         }
-        try (var check = ClientCheck.start(options.value("--check").orElseThrow())) {
+        try (var check = ClientCheck.start(options.text("check").orElseThrow())) {
             if (!await(() -> check.answersSince(Long.MIN_VALUE) >= ENOUGH_ANSWERS, FIRST_ANSWERS)) {
                 throw Refusal.because("the check gets no answer even now; nothing was done");
             }
@@ -141,10 +142,10 @@ public record DrillCommand(Session session) {
     }
 
     /** A script must say yes itself. */
-    private void confirm(CommandOptions options) {
+    private void confirm(Given options) {
         boolean isAsked = session.screen().traits().hasKeyboard()
                 || session.options().has(ShellOptions.Flag.FORCE);
-        if (!options.has("--yes") && !(isAsked && session.confirms("Do this to the live cluster?"))) {
+        if (!options.has("yes") && !(isAsked && session.confirms("Do this to the live cluster?"))) {
             throw Refusal.because("nothing was done" + (isAsked
                     ? ""
                     : "; without a keyboard, confirm with --yes"));

@@ -4,9 +4,9 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.quorate.crmsh.commands.session.Arguments;
-import org.quorate.crmsh.commands.session.CommandOptions;
 import org.quorate.crmsh.commands.session.KnownNames;
 import org.quorate.crmsh.commands.session.Refusal;
+import org.quorate.model.text.OptionParser;
 
 /**
  * The arguments of {@code move} and {@code ban} after the resource. Each is empty if it was not given.
@@ -17,7 +17,7 @@ import org.quorate.crmsh.commands.session.Refusal;
 record Relocation(String node, String from, String until) {
 
     static Relocation parse(Arguments arguments, List<String> nodes, ZonedDateTime now) {
-        var options = new CommandOptions(arguments, "--at=");
+        var options = arguments.options(new OptionParser().value("at"));
         var words = new ArrayList<>(options.words().stream().skip(1).toList());
         // crmsh demands "force" when no node is named. It is not needed here.
         words.removeIf(word -> word.equals("force") && !nodes.contains(word));
@@ -31,7 +31,7 @@ record Relocation(String node, String from, String until) {
             node = words.removeFirst();
             KnownNames.check("node", node, nodes);
         }
-        var start = options.value("--at").map(word -> MoveTimes.start(now, word));
+        var start = options.text("at").map(word -> MoveTimes.start(now, word));
         var end = words.stream().findFirst()
                 .map(word -> MoveTimes.after(start.orElse(now), word)
                         .orElseThrow(() -> Refusal.usage(arguments.command() + ": '" + word

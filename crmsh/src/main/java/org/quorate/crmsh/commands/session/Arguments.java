@@ -3,6 +3,8 @@ package org.quorate.crmsh.commands.session;
 import java.util.List;
 import java.util.Optional;
 import org.quorate.language.Token;
+import org.quorate.model.text.OptionParser;
+import org.quorate.model.text.OptionParser.Given;
 import org.quorate.model.text.Suggestion;
 
 /** A command as typed, and the words that follow it. */
@@ -52,6 +54,15 @@ public record Arguments(Token command, List<Token> words, boolean wantsJson) {
                     + all.getLast() + ", got '" + word + "'" + Suggestion.hint(word, all));
         }
         return word;
+    }
+
+    /** Splits the words into options and others. Refuses an unknown option and a missing value. */
+    public Given options(OptionParser known) {
+        try {
+            return known.parse(texts());
+        } catch (OptionParser.Misuse e) {
+            throw Refusal.usage(command + ": " + e.getMessage());
+        }
     }
 
     /** The command followed by its arguments. */

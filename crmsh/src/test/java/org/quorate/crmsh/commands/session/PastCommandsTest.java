@@ -122,7 +122,7 @@ class PastCommandsTest {
             at 5m resource stop db              | 2 | cannot be run in the past
             at teatime status                   | 2 | is not a time
             history events --sinse 1h           | 2 | --since
-            history events --since              | 2 | needs a value
+            history events --since              | 2 | the value of --since is missing
             history events --json               | 0 | "events":[{"index":5
             history resource dbb                | 1 | did you mean
             history limit 1h 2h                 | 2 | before it begins
