@@ -1,40 +1,13 @@
 package org.quorate.cib;
 
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import org.quorate.model.text.Printable;
 
-/**
- * Converts elements to and from text. The writer also writes whole files. The reader only handles a single
- * element in a line of the crm language, without declarations.
- */
+/** Writes elements as XML. {@link XmlReader} reads them back. */
 public final class ElementText {
 
-    /** The maximum nesting depth of elements. */
-    private static final int MAX_DEPTH = 100;
-
-    private final String text;
-    private int at;
-
-    private ElementText(String text) {
-        this.text = text;
-    }
-
-    /** The text is not a well-formed element. */
-    public static final class Malformed extends RuntimeException {
-
-        private static final long serialVersionUID = 1;
-
-        Malformed(String message) {
-            super(message, null, false, false);
-        }
-    }
-
-    // ----- writing
+    private ElementText() {}
 
     /** Writes one element per line, indented by two spaces per level. */
     public static String indented(Element element) {
@@ -111,147 +84,5 @@ public final class ElementText {
             return at > 0 && Character.isHighSurrogate(text.charAt(at - 1));
         }
         return c >= ' ' && c < '\ufffe';
-    }
-
-    // ----- reading
-
-    /**
-     * Parses a text that consists of one element.
-     *
-     * @throws Malformed saying what is wrong and at which character
-     */
-    public static Element read(String text) {
-        var reader = new ElementText(text);
-        reader.skipBlanks();
-        var element = reader.element(0);
-        reader.skipBlanks();
-        if (reader.at < text.length()) {
-            throw reader.wrong("unexpected text after the end of <" + element.name() + ">");
-        }
-        return element;
-    }
-
-    private Malformed wrong(String what) {
-        return new Malformed(what + " (at character " + (at + 1) + ")");
-    }
-
-    private Element element(int depth) {
-        if (depth > MAX_DEPTH) {
-            throw wrong("elements are nested more than " + MAX_DEPTH + " deep");
-        }
-        expect("<");
-        var name = name();
-        var attributes = attributes();
-        if (text.startsWith("/>", at)) {
-            at += 2;
-            return new Element(name, attributes, List.of(), "");
-        }
-        expect(">");
-        var children = new ArrayList<Element>();
-        var content = new StringBuilder();
-        var comments = new ArrayList<String>();
-        while (!text.startsWith("</", at)) {
-            if (at >= text.length()) {
-                throw wrong("the end of <" + name + "> is missing");
-            }
-            if (text.startsWith("<!--", at)) {
-                comments.add(comment());
-            } else if (text.charAt(at) == '<') {
-                children.add(XmlComments.adopt(name, comments, element(depth + 1)));
-            } else {
-                content.append(character());
-            }
-        }
-        expect("</" + name);
-        skipBlanks();
-        expect(">");
-        return new Element(name, attributes, children, content.toString().strip(), comments);
-    }
-
-    private String comment() {
-        expect("<!--");
-        int start = at;
-        at = Math.max(at, text.indexOf("-->", at));
-        var comment = text.substring(start, at);
-        expect("-->");
-        return XmlComments.decoded(comment);
-    }
-
-    private SequencedMap<String, String> attributes() {
-        var attributes = new LinkedHashMap<String, String>();
-        skipBlanks();
-        while (at < text.length() && text.charAt(at) != '>' && text.charAt(at) != '/') {
-            var name = name();
-            expect("=");
-            var quote = at < text.length() ? text.charAt(at) : ' ';
-            if (quote != '"' && quote != '\'') {
-                throw wrong("the value of " + name + " must be in quotes");
-            }
-            at++;
-            var value = new StringBuilder();
-            while (at < text.length() && text.charAt(at) != quote) {
-                value.append(character());
-            }
-            expect(String.valueOf(quote));
-            if (attributes.put(name, value.toString()) != null) {
-                throw wrong("the attribute " + name + " is given twice");
-            }
-            skipBlanks();
-        }
-        return attributes;
-    }
-
-    private String name() {
-        int start = at;
-        while (at < text.length() && (Character.isLetterOrDigit(text.charAt(at))
-                || "_-.:".indexOf(text.charAt(at)) >= 0)) {
-            at++;
-        }
-        if (at == start) {
-            throw wrong("a name is missing");
-        }
-        return text.substring(start, at);
-    }
-
-    private String character() {
-        var c = text.charAt(at);
-        if (c != '&') {
-            at++;
-            return String.valueOf(c);
-        }
-        int end = text.indexOf(';', at);
-        var entity = end < 0 ? "" : text.substring(at + 1, end);
-        var meant = switch (entity) {
-            case "amp" -> "&";
-            case "lt" -> "<";
-            case "gt" -> ">";
-            case "quot" -> "\"";
-            case "apos" -> "'";
-            case String number when number.matches("#\\d{1,7}") -> codePoint(number);
-            default -> throw wrong("'&' does not begin a known entity; write &amp; for the character");
-        };
-        at = end + 1;
-        return meant;
-    }
-
-    private String codePoint(String number) {
-        var code = Integer.parseInt(number.substring(1));
-        if (!Character.isValidCodePoint(code)) {
-            throw wrong("&" + number + "; is not a character");
-        }
-        return Character.toString(code);
-    }
-
-    private void skipBlanks() {
-        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-            at++;
-        }
-    }
-
-    private void expect(String wanted) {
-        if (!text.startsWith(wanted, at)) {
-            throw wrong("'" + wanted + "' is missing");
-        }
-        at += wanted.length();
     }
 }

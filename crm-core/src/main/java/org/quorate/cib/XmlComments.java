@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Comments in the CIB. As in crmsh, the comments of an object are written inside its element. */
-public final class XmlComments {
+final class XmlComments {
 
     private static final String HYPHEN = "&#45;";
 
@@ -15,7 +15,7 @@ public final class XmlComments {
         return comment.replaceAll("(?<=-)-|-$", HYPHEN).replaceAll("[\\uFFFE\\uFFFF]", "");
     }
 
-    public static String decoded(String comment) {
+    static String decoded(String comment) {
         return comment.replace(HYPHEN, "-");
     }
 
@@ -24,7 +24,7 @@ public final class XmlComments {
      *
      * @param pending the comments read so far in the parent; emptied if the child takes them
      */
-    public static Element adopt(String parent, List<String> pending, Element child) {
+    static Element adopt(String parent, List<String> pending, Element child) {
         if (pending.isEmpty() || !ObjectLayouts.SECTIONS.contains(parent)) {
             return child;
         }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.quorate.cib.ConfigurationReader;
 import org.quorate.cib.Element;
-import org.quorate.cib.ElementText;
+import org.quorate.cib.XmlReader;
 import org.quorate.model.Configuration;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.model.edit.ConfigurationEdit.Section;
@@ -36,7 +36,7 @@ final class XmlStatement {
         var text = cursor.rest().stream().map(Token::text).collect(Collectors.joining(" "));
         cursor.skipRest();
         try {
-            var element = ElementText.read(text);
+            var element = XmlReader.read(text);
             if (element.is("cib") || element.is("configuration")) {
                 cursor.problem(first, "expected one object or one section, not <" + element.name()
                         + ">; a whole CIB is read with: configure load xml update FILE");
@@ -45,8 +45,8 @@ final class XmlStatement {
             var section = SECTIONS.get(element.name());
             var inside = section == null ? element : Element.of(section).withChild(element);
             return ConfigurationReader.configuration(Element.of("configuration").withChild(inside));
-        } catch (ElementText.Malformed e) {
-            cursor.problem(first, "this is not an XML element: " + e.getMessage());
+        } catch (XmlReader.Malformed e) {
+            cursor.problem(first, e.what() + " (in the element at " + e.where() + ")");
             return Configuration.EMPTY;
         }
     }

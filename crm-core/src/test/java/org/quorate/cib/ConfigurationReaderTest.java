@@ -16,7 +16,7 @@ class ConfigurationReaderTest {
 
     private static Configuration read(String sections) {
         return ConfigurationReader.configuration(
-                ElementText.read("<configuration>" + sections + "</configuration>"));
+                XmlReader.read("<configuration>" + sections + "</configuration>"));
     }
 
     private static Configuration resources(String inside) {
@@ -151,8 +151,8 @@ class ConfigurationReaderTest {
     @Test
     void rejectsAnUnclosedElementWithItsPosition() {
         for (var text : List.of("<a", "<a>", "<a b>", "<a b=c/>", "<a>&x;</a>", "<a/><b/>", "", "<a></b>")) {
-            assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> ElementText.read(text))).as(text)
-                    .isInstanceOf(ElementText.Malformed.class).hasMessageContaining("at character");
+            assertThat(org.assertj.core.api.Assertions.catchThrowable(() -> XmlReader.read(text))).as(text)
+                    .isInstanceOf(XmlReader.Malformed.class).hasMessageContaining("at line 1");
         }
     }
 }

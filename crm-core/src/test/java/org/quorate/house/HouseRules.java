@@ -63,6 +63,9 @@ final class HouseRules {
             "java.lang.Object.wait", "java.lang.Object.notify", "java.lang.Object.notifyAll",
             "java.util.Collection.parallelStream");
 
+    /** The crm language holds XML, so a pure package has the parser. It reads only an array of bytes. */
+    private static final DescribedPredicate<JavaClass> XML_READER = DescribedPredicate.describe("XmlReader", type -> type.getName().matches("org\\.quorate\\.cib\\.XmlReader(\\$.*)?"));
+
     private HouseRules() {}
 
     static List<ArchRule> all() {
@@ -81,7 +84,7 @@ final class HouseRules {
                 Stream.of("java..", "org.jspecify..", "org.pcollections..", ROOT + "membership",
                         ROOT + name + ".."),
                 below.stream().map(other -> ROOT + other + ".."));
-        return classes().that(liveIn(name))
+        return classes().that(liveIn(name).and(DescribedPredicate.not(XML_READER)))
                 .should(onlyDependOnClassesThat(resideInAnyPackage(seen.toArray(String[]::new))))
                 .as("pure package " + name
                         + " sees only java, immutable collections, the values of membership and " + below)
@@ -89,7 +92,7 @@ final class HouseRules {
     }
 
     private static ArchRule noEffects(String name) {
-        return noClasses().that(liveIn(name)).should().dependOnClassesThat(doEffects())
+        return noClasses().that(liveIn(name).and(DescribedPredicate.not(XML_READER))).should().dependOnClassesThat(doEffects())
                 .as("pure package " + name + " does no I/O, starts no thread and uses no randomness")
                 .allowEmptyShould(true);
     }
@@ -125,10 +128,10 @@ final class HouseRules {
 
     private static ArchRule xml() {
         return noClasses()
-                .that(DescribedPredicate.not(resideInAnyPackage(ROOT + "codec..", ROOT + "executor..")))
+                .that(DescribedPredicate.not(resideInAnyPackage(ROOT + "codec..", ROOT + "executor..").or(XML_READER)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("javax.xml..", "org.xml..", "org.w3c.."))
-                .as("only codec, and executor for the metadata agents print, import XML parsers");
+                .as("only XmlReader, codec, and executor for the metadata agents print, import XML parsers");
     }
 
     private static ArchRule membershipAdapters() {

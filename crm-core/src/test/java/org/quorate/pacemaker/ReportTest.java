@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.quorate.cib.Cib;
-import org.quorate.cib.ElementText;
+import org.quorate.cib.XmlReader;
 import org.quorate.model.Role;
 
 class ReportTest {
@@ -14,8 +14,8 @@ class ReportTest {
      * Galera's agent joins any promoted instance. If a pending promotion counted, it would wait for itself.
      */
     @Test
-    void anInstanceIsNotPromotedWhileItsPromotionIsUnderWay() throws ElementText.Malformed {
-        var report = Report.of(new Cib(ElementText.read("""
+    void anInstanceIsNotPromotedWhileItsPromotionIsUnderWay() {
+        var report = Report.of(new Cib(XmlReader.read("""
                 <cib><configuration><nodes><node id="1" uname="n1"/></nodes><resources>
                 <master id="c"><primitive id="a" class="ocf" provider="p" type="t"/></master>
                 </resources></configuration><status>

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.cib.Element;
 import org.quorate.cib.ElementText;
+import org.quorate.cib.XmlReader;
 import org.quorate.crmsh.commands.session.ShellOptions;
 import org.quorate.crmsh.corpus.RecordedCases;
 import tools.jackson.databind.JsonNode;
@@ -59,7 +60,7 @@ class LanguageCorpusTest {
         var forced = new ArrayList<String>();
         for (var pair : cases("pairs")) {
             var id = pair.get("id").asString();
-            var xml = ElementText.read(pair.get("xml").asString());
+            var xml = XmlReader.read(pair.get("xml").asString());
             var context = new StringBuilder(standIns(xml));
             pair.get("context").forEach(line -> context.append(line.asString()).append('\n'));
             var shell = new LoadedCib(folder, NODES);
@@ -86,7 +87,7 @@ class LanguageCorpusTest {
         for (var pair : cases("xml2cli")) {
             var xml = pair.get("xml").asString();
             var shell = new LoadedCib(folder, NODES);
-            shell.load(standIns(ElementText.read(xml)) + "xml " + xml);
+            shell.load(standIns(XmlReader.read(xml)) + "xml " + xml);
             expectPrint(pair.get("id").asString(), shell, pair.get("show").asString());
         }
 
@@ -121,7 +122,7 @@ class LanguageCorpusTest {
 
     /** Ids and the order of children count. The order of attributes does not. */
     private void expectXml(String id, LoadedCib shell, Element xml) {
-        var shown = ElementText.read(shell.crm("configure show xml"));
+        var shown = XmlReader.read(shell.crm("configure show xml"));
         if (shown.tree().noneMatch(xml::equals)) {
             wrong.add(id + " XML: "
                     + shown.tree().filter(one -> one.is(xml.name()) && one.id().equals(xml.id()))
