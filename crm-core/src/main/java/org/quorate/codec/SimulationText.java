@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.quorate.decision.Sentences;
+import org.quorate.model.text.Table;
 import org.quorate.policy.Plan.Change;
 import org.quorate.policy.Plan.Place;
 import org.quorate.policy.cluster.Weight;
@@ -16,6 +17,11 @@ import org.quorate.state.work.Reason;
 
 /** Formats a simulation for operators: the changes, and the resulting cluster state. */
 public final class SimulationText {
+
+    private static final int VERB = 10;
+    private static final int NAME = 20;
+    private static final int SCORE = 9;
+    private static final Table NAMED = Table.of(" ", NAME);
 
     private final Simulation simulation;
     private final List<String> lines = new ArrayList<>();
@@ -55,8 +61,9 @@ public final class SimulationText {
 
     private String change(Change change) {
         var what = change.verb().equals("Fence")
-                ? pad(change.verb(), 10) + " " + change.from().node() + " (" + change.to().role() + ")"
-                : pad(change.verb(), 10) + " " + pad(change.resource(), 20) + " " + places(change);
+                ? Table.of(" ", VERB).row(change.verb(),
+                        change.from().node() + " (" + change.to().role() + ")")
+                : Table.of(" ", VERB, NAME).row(change.verb(), change.resource(), places(change));
         var reason = reasons(change).map(text -> ": " + text).orElse("");
         return what.stripTrailing() + (change.isBlocked() ? " -- cannot be done" : "") + reason;
     }
@@ -92,14 +99,10 @@ public final class SimulationText {
         return place.role().isEmpty() ? place.node() : (place.node() + " " + place.role()).strip();
     }
 
-    private static String pad(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
-    }
-
     private void addNodes() {
         lines.add("Nodes after it:");
         simulation.after().nodes()
-                .forEach((node, state) -> lines.add("  " + pad(node, 20) + " " + word(state)));
+                .forEach((node, state) -> lines.add("  " + NAMED.row(node, word(state))));
         lines.add("");
     }
 
@@ -116,7 +119,7 @@ public final class SimulationText {
         var running = simulation.after().resources();
         for (var name : ClusterSummary.names(simulation.decided())) {
             var places = running.get(name);
-            lines.add("  " + pad(name, 20) + " " + (places == null
+            lines.add("  " + NAMED.row(name, places == null
                     ? "stopped"
                     : places.entrySet().stream()
                             .map(place -> place.getValue().word() + " on " + place.getKey())
@@ -128,9 +131,10 @@ public final class SimulationText {
 
     /** The capacity that each node has left after the resources are assigned. */
     public static List<String> capacities(Simulation simulation) {
-        return simulation.decided().nodes().stream().map(node -> pad(node.name(), 20) + " "
-                + node.capacity().entrySet().stream().map(left -> left.getKey() + "=" + left.getValue())
-                        .collect(Collectors.joining(" ")))
+        return simulation.decided().nodes().stream()
+                .map(node -> NAMED.row(node.name(),
+                        node.capacity().entrySet().stream().map(left -> left.getKey() + "=" + left.getValue())
+                                .collect(Collectors.joining(" "))))
                 .toList();
     }
 
@@ -141,8 +145,9 @@ public final class SimulationText {
             for (var weight : primitive.allowed().values()) {
                 var parts = weight.parts().stream().map(SimulationText::part)
                         .collect(Collectors.joining(", "));
-                lines.add((pad(primitive.id(), 20) + " " + pad(weight.node().name(), 20) + " "
-                        + pad(weight.score().toString(), 9) + " " + parts).stripTrailing());
+                lines.add(Table.of(" ", NAME, NAME, SCORE)
+                        .row(primitive.id(), weight.node().name(), weight.score().toString(), parts)
+                        .stripTrailing());
             }
         }
         return lines;

@@ -55,14 +55,6 @@ public final class StatusPage {
         return isUnicode ? " \u00b7 " : ", ";
     }
 
-    public static int column(List<String> names) {
-        return names.stream().mapToInt(String::length).max().orElse(0);
-    }
-
-    public static String padded(String text, int column) {
-        return text + " ".repeat(Math.max(0, column - text.length()));
-    }
-
     String cut(String text, int room) {
         return text.length() <= room
                 ? text

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.display.Paint.Tone;
+import org.quorate.model.text.Table;
 import org.quorate.status.ResourceLine;
 
 /** Renders the resource list of the status page. */
@@ -24,7 +25,7 @@ public record StatusResources(StatusPage page, Paint paint) {
                     + paint.as(Tone.QUIET, "  (crm configure primitive ...)"));
             return;
         }
-        int column = StatusPage.column(primitives.stream().map(ResourceLine::id).toList());
+        int column = Table.widest(primitives.stream().map(ResourceLine::id));
         var last = "";
         for (var primitive : inOrder(primitives, byId)) {
             var container = primitive.container();
@@ -89,10 +90,10 @@ public record StatusResources(StatusPage page, Paint paint) {
         }
         var extra = extras.isEmpty() ? "" : " (" + String.join(", ", extras) + ")";
         int indent = primitive.container().isEmpty() ? 2 : 4;
-        var name = StatusPage.padded(primitive.id(), column);
         int left = page.width() - indent - 2 - column - 2 - where.length() - extra.length();
-        page.add(" ".repeat(indent) + paint.as(tone, page.mark(isKnown ? 'o' : '-')) + " " + name + "  "
-                + paint.as(tone, where) + paint.as(Tone.WARNING, extra)
+        page.add(" ".repeat(indent) + paint.as(tone, page.mark(isKnown ? 'o' : '-')) + " "
+                + Table.of("  ", column).row(primitive.id(), paint.as(tone, where))
+                + paint.as(Tone.WARNING, extra)
                 + paint.as(Tone.QUIET,
                         left > 16 ? "  " + page.cut(primitive.agent().orElse(""), left - 2) : ""));
         primitive.troubles().blocked()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.quorate.display.Paint.Tone;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Table;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.status.Assessment;
 import org.quorate.status.ClusterStatus;
@@ -139,7 +140,8 @@ public final class StatusView {
     private void nodes(ClusterStatus status) {
         var nodes = status.nodes();
         page.add("");
-        int column = StatusPage.column(nodes.stream().map(NodeLine::name).toList());
+        int column = Table.widest(nodes.stream().map(NodeLine::name));
+        var table = Table.of("  ", column, 12);
         for (var node : nodes) {
             var words = new ArrayList<String>();
             if (node.isStandby()) {
@@ -176,10 +178,9 @@ public final class StatusView {
                 }
             });
             var head = "  " + paint.as(tone, page.mark(node.isUp() ? 'o' : '-')) + " "
-                    + StatusPage.padded(node.name(), column) + "  "
-                    + paint.as(tone, StatusPage.padded(state, 12));
+                    + table.cell(0, node.name()) + table.gap() + paint.as(tone, table.cell(1, state));
             var rest = String.join(", ", details);
-            page.add(head + "  " + paint.as(Tone.QUIET, page.cut(rest, page.width() - column - 20)));
+            page.add(head + table.gap() + paint.as(Tone.QUIET, page.cut(rest, page.width() - column - 20)));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.quorate.model.text.Table;
 
 /** Wraps text to the width of the screen. */
 public final class Wrapping {
@@ -40,14 +41,15 @@ public final class Wrapping {
     /** Lays out words in as many columns as fit, top to bottom. */
     public static List<String> columns(Collection<String> words, int width) {
         var all = List.copyOf(words);
-        int widest = all.stream().mapToInt(String::length).max().orElse(0) + 2;
+        int widest = Table.widest(all.stream()) + 2;
+        var table = Table.of("", widest);
         int across = Math.max(1, width / widest);
         int down = (all.size() + across - 1) / across;
         var lines = new ArrayList<String>();
         for (int row = 0; row < down; row++) {
             var line = new StringBuilder();
             for (int at = row; at < all.size(); at += down) {
-                line.append(all.get(at)).append(" ".repeat(widest - all.get(at).length()));
+                line.append(table.cell(0, all.get(at)));
             }
             lines.add(line.toString().stripTrailing());
         }

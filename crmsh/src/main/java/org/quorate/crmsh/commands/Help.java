@@ -10,6 +10,7 @@ import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.display.Paint;
 import org.quorate.display.Wrapping;
 import org.quorate.model.text.Suggestion;
+import org.quorate.model.text.Table;
 
 /** The text of {@code help}. A topic is found like a command, so aliases and abbreviations work. */
 final class Help {
@@ -54,10 +55,10 @@ final class Help {
 
     private String overview(Level level) {
         var sections = manual.sections(level.name());
-        int column = sections.stream().mapToInt(section -> section.name().length()).max().orElse(0);
+        var table = Table.of("  ", Table.widest(sections.stream().map(section -> section.name())));
         var lines = new ArrayList<>(List.of(strong(("crm " + level.name()).strip())));
         for (var section : sections) {
-            lines.add(wrapped("  " + section.name() + " ".repeat(column - section.name().length() + 2),
+            lines.add(wrapped("  " + table.row(section.name(), ""),
                     section.summary()));
         }
         var replaced = level.commands().stream().filter(command -> command.advice().isPresent())

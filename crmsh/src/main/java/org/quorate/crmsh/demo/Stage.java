@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.quorate.crmsh.lab.Lab;
 import org.quorate.crmsh.lab.LabNode;
 import org.quorate.crmsh.lab.Poller;
+import org.quorate.model.text.Table;
 
 /**
  * Holds the demo's cluster, client and watchers. A background thread reports changes ten times a second.
@@ -142,9 +142,10 @@ final class Stage implements AutoCloseable {
 
     private List<String> table() {
         var view = watch.view();
+        var table = Table.of(" ", 6, 14, 10, 18);
         var rows = new ArrayList<String>();
         rows.add("─".repeat(Display.WIDTH));
-        rows.add(String.format(Locale.ROOT, " %-6s %-14s %-10s %-18s %s", "node", "address", "daemon",
+        rows.add(" " + table.row("node", "address", "daemon",
                 "cluster",
                 "service"));
         for (var node : cluster.lab().nodes()) {
@@ -157,7 +158,7 @@ final class Stage implements AutoCloseable {
             if (view.standby().contains(name)) {
                 words.add("standby");
             }
-            rows.add(String.format(Locale.ROOT, " %-6s %-14s %-10s %-18s %s", name, node.address(),
+            rows.add(" " + table.row(name, node.address(),
                     cluster.isUp(node) ? "runs" : node.isAlive() ? "not running" : "dead",
                     String.join(", ", words), view.servicesOn(name)));
         }

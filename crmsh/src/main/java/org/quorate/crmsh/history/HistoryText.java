@@ -12,6 +12,7 @@ import org.quorate.history.HistoryEvent.Fact;
 import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.history.Incident;
 import org.quorate.model.text.Printable;
+import org.quorate.model.text.Table;
 
 /** Events, commits and incidents as text, for the screen and for reports. */
 public record HistoryText(TimeWords times) {
@@ -122,13 +123,12 @@ public record HistoryText(TimeWords times) {
     }
 
     private static List<String> happened(List<HistoryEvent> timeline, long omitted) {
-        int width = timeline.stream().mapToInt(event -> event.node().length()).max().orElse(0);
+        var table = Table.of("  ", Table.widest(timeline.stream().map(HistoryEvent::node)));
         var lines = new ArrayList<String>();
         for (var event : timeline) {
-            lines.add(String.format(Locale.ROOT, "%+7d ms  %s%s  %s",
-                    Duration.between(timeline.getFirst().at(), event.at()).toMillis(), event.node(),
-                    " ".repeat(width - event.node().length()),
-                    (event.kind() == Kind.PLANNED ? "decided: " : "") + plain(event)));
+            lines.add(String.format(Locale.ROOT, "%+7d ms  %s",
+                    Duration.between(timeline.getFirst().at(), event.at()).toMillis(), table.row(event.node(),
+                            (event.kind() == Kind.PLANNED ? "decided: " : "") + plain(event))));
         }
         if (omitted > 0) {
             lines.add(lines.size() / 2, "... " + omitted + " more events; see: crm history events");

@@ -15,8 +15,8 @@ import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.commands.session.ShellCommand;
 import org.quorate.crmsh.commands.session.ShellCommand.Arity;
 import org.quorate.crmsh.history.TimeWords;
-import org.quorate.display.StatusPage;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Table;
 
 /** {@code crm access}: the tokens of the TLS port, and the enforcement of ACLs. */
 public record AccessLevel(Session session) implements Level {
@@ -54,13 +54,13 @@ public record AccessLevel(Session session) implements Level {
             case OFF -> "off, so every member of the daemon's group is an administrator";
         });
         var tokens = access.tokens();
-        int width = StatusPage.column(tokens.stream().map(ListedToken::name).toList());
+        var table = Table.of("  ", Table.widest(tokens.stream().map(ListedToken::name)), "operate".length());
         session.say(tokens.isEmpty() ? "Tokens: none" : "Tokens:");
-        tokens.forEach(token -> session.say("  " + StatusPage.padded(token.name(), width) + "  "
-                + StatusPage.padded(EnumWords.word(token.right()), "operate".length())
-                + "  made " + TimeWords.local().text(token.at()) + " by "
-                + token.by()
-                + token.until().map(AccessLevel::end).orElse("")));
+        tokens.forEach(
+                token -> session.say("  " + table.row(token.name(), EnumWords.word(token.right()), "made ")
+                        + TimeWords.local().text(token.at()) + " by "
+                        + token.by()
+                        + token.until().map(AccessLevel::end).orElse("")));
     }
 
     private static String end(Instant until) {

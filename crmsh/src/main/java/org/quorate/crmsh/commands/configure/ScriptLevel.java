@@ -23,6 +23,7 @@ import org.quorate.language.Parsed;
 import org.quorate.language.Printer;
 import org.quorate.language.Printer.Arrangement;
 import org.quorate.model.OptionKind;
+import org.quorate.model.text.Table;
 
 /** {@code crm script}: wizards that configure a service from a few parameters. */
 public final class ScriptLevel implements Level {
@@ -73,7 +74,7 @@ public final class ScriptLevel implements Level {
         Wizards.ALL.forEach(wizard -> session
                 .say(arguments.has("names")
                         ? wizard.name()
-                        : "%-16s %s".formatted(wizard.name(), wizard.title())));
+                        : Table.of(" ", 16).row(wizard.name(), wizard.title())));
     }
 
     private static Json json(Wizard wizard) {
@@ -101,7 +102,7 @@ public final class ScriptLevel implements Level {
         session.say(wizard.name() + ": " + wizard.title());
         Wrapping.wrap("Needs: ", wizard.needs(), session.screen().traits().width()).forEach(session::say);
         for (var input : wizard.inputs()) {
-            session.say("  %-14s %s".formatted(input.name(), input.help())
+            session.say("  " + Table.of(" ", 14).row(input.name(), input.help())
                     + (input.isRequired() ? " (required)" : "")
                     + (input.fallback().isEmpty() ? "" : " (default " + input.fallback() + ")"));
         }

@@ -21,6 +21,7 @@ import org.quorate.language.Printer;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
 import org.quorate.model.text.Suggestion;
+import org.quorate.model.text.Table;
 
 /**
  * Finds the commit that wrote each line of an object, its members and the objects that refer to them.
@@ -61,9 +62,10 @@ record Blame(Printer printer, List<ConfigurationVersion> versions, LongFunction<
         var shown = new ArrayList<String>();
         for (var line : lines) {
             var version = Optional.ofNullable(authors.get(line));
-            shown.add(String.format(Locale.ROOT, "%4s  %-12s %s",
+            shown.add(String.format(Locale.ROOT, "%4s  %s",
                     version.map(each -> Long.toString(each.version())).orElse("?"),
-                    version.map(HistoryText::author).orElse(""), line.text().replace("\t", "    ")));
+                    Table.of(" ", 12).row(version.map(HistoryText::author).orElse(""),
+                            line.text().replace("\t", "    "))));
         }
         shown.add("");
         versions.stream().filter(authors::containsValue).map(text::line).forEach(shown::add);

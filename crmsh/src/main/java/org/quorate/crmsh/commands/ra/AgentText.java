@@ -7,6 +7,7 @@ import org.quorate.agent.AgentMetadata;
 import org.quorate.agent.AgentMetadata.Action;
 import org.quorate.agent.AgentMetadata.Parameter;
 import org.quorate.model.text.Durations;
+import org.quorate.model.text.Table;
 
 /** Formats an agent's metadata for display. */
 final class AgentText {
@@ -56,8 +57,7 @@ final class AgentText {
     }
 
     private static String of(Action action) {
-        var words = new ArrayList<String>();
-        words.add(String.format("%-13s", action.name()));
+        var words = new ArrayList<>(List.of(Table.of(" ", 13).row(action.name())));
         if (action.timeout().isPositive()) {
             words.add("timeout=" + Durations.text(action.timeout()));
         }
