@@ -33,13 +33,30 @@ class SavedFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32"})
-    void readsUnicodeEncodings(String charset) {
-        if (!charset.equals("UTF-32")) {
-            assertThat(SavedFile.of(LINES.getBytes(Charset.forName(charset))).text()).isEqualTo(LINES);
-        }
-        assertThat(SavedFile.of(("\ufeff" + LINES).getBytes(Charset.forName(charset))).text())
-                .isEqualTo(LINES);
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32"})
+    void readsWhatAByteOrderMarkAnnounces(String charset) {
+        assertThat(SavedFile.of(("\ufeff" + LINES).getBytes(Charset.forName(charset))))
+                .isEqualTo(saved(LINES));
+    }
+
+    @Test
+    void guessesNoEncoding() {
+        assertThat(SavedFile.of("node n1".getBytes(StandardCharsets.UTF_16LE)).problems()).singleElement()
+                .asString().startsWith("line 1, column 2: this is not UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a \"b\" # \u00fc", "a 51 ! \u00fc", "#\u00fc", "a # it's \u00c2\u0085 \u00fc",
+            "<cib>\n<!-- a\n\u00fc --></cib>"})
+    void theBytesOfACommentDoNotMatter(String text) {
+        assertThat(SavedFile.of(text.getBytes(StandardCharsets.ISO_8859_1)).problems()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a \"b # \u00fc\"", "a b#\u00fc", "rule #uname eq \u00fc", "<cib> # \u00fc</cib>",
+            "{\"a\": \"\u00fc\"}"})
+    void whatOnlyLooksLikeACommentIsNone(String text) {
+        assertThat(SavedFile.of(text.getBytes(StandardCharsets.ISO_8859_1)).problems()).hasSize(1);
     }
 
     @Test
@@ -49,7 +66,7 @@ class SavedFileTest {
         assertThat(SavedFile.of(bytes).problems()).extracting(Object::toString)
                 .satisfiesExactly(
                         first -> assertThat(first)
-                                .startsWith("line 2, column 12: this is not UTF-8 (is 'ü' meant?)"),
+                                .startsWith("line 2, column 12: this is not UTF-8; save the file as"),
                         second -> assertThat(second).startsWith("line 3, column 10: "));
     }
 
@@ -78,10 +95,11 @@ class SavedFileTest {
     }
 
     @Test
-    void readsXmlInItsDeclaredEncoding() {
-        var text = "<?xml version='1.0' encoding='ISO-8859-1'?><cib a='ü'/>";
+    void xmlMustBeUtf8WhateverItDeclares() {
+        var text = "<?xml version='1.0' encoding='ISO-8859-1'?>\n<cib a='ü'/>";
 
-        assertThat(SavedFile.of(text.getBytes(StandardCharsets.ISO_8859_1)).text()).endsWith("<cib a='ü'/>");
+        assertThat(SavedFile.of(text.getBytes(StandardCharsets.ISO_8859_1)).problems()).singleElement()
+                .asString().startsWith("line 2, column 9: this is not UTF-8");
     }
 
     @Test

@@ -64,7 +64,8 @@ final class HouseRules {
             "java.util.Collection.parallelStream");
 
     /** The crm language holds XML, so a pure package has the parser. It reads only an array of bytes. */
-    private static final DescribedPredicate<JavaClass> XML_READER = DescribedPredicate.describe("XmlReader", type -> type.getName().matches("org\\.quorate\\.cib\\.XmlReader(\\$.*)?"));
+    private static final DescribedPredicate<JavaClass> XML_READER = DescribedPredicate.describe("XmlReader",
+            type -> type.getName().matches("org\\.quorate\\.cib\\.XmlReader(\\$.*)?"));
 
     private HouseRules() {}
 
@@ -92,7 +93,8 @@ final class HouseRules {
     }
 
     private static ArchRule noEffects(String name) {
-        return noClasses().that(liveIn(name).and(DescribedPredicate.not(XML_READER))).should().dependOnClassesThat(doEffects())
+        return noClasses().that(liveIn(name).and(DescribedPredicate.not(XML_READER))).should()
+                .dependOnClassesThat(doEffects())
                 .as("pure package " + name + " does no I/O, starts no thread and uses no randomness")
                 .allowEmptyShould(true);
     }
@@ -121,14 +123,15 @@ final class HouseRules {
 
     /** The daemon reads a {@code SavedFile} only before it has a lease. */
     private static ArchRule zlib() {
-        return noClasses().that().haveNameNotMatching(".*\\.(OffHeapZlib|SavedFile)(\\$.*)?").should()
+        return noClasses().that().haveNameNotMatching(".*\\.(OffHeapZlib|Compression)(\\$.*)?").should()
                 .dependOnClassesThat().haveNameMatching("java\\.util\\.zip\\.(?!CRC32).*")
                 .as("no compression holds up the garbage collector");
     }
 
     private static ArchRule xml() {
         return noClasses()
-                .that(DescribedPredicate.not(resideInAnyPackage(ROOT + "codec..", ROOT + "executor..").or(XML_READER)))
+                .that(DescribedPredicate
+                        .not(resideInAnyPackage(ROOT + "codec..", ROOT + "executor..").or(XML_READER)))
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("javax.xml..", "org.xml..", "org.w3c.."))
                 .as("only XmlReader, codec, and executor for the metadata agents print, import XML parsers");
