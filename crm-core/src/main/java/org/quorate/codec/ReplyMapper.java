@@ -97,7 +97,7 @@ final class ReplyMapper {
     }
 
     private static SimpleModule conversions() {
-        var module = new SimpleModule();
+        var module = new SimpleModule().setDeserializerModifier(new ReflectiveConstructors());
         module.addSerializer(Duration.class, new DurationWriter());
         module.addDeserializer(Duration.class,
                 new Reader<>(parser -> tree(parser).duration(), Duration.ZERO));
