@@ -282,8 +282,8 @@ final class Control implements ClusterControl {
     }
 
     @Override
-    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
-        return membership.give(node, errand);
+    public CompletableFuture<byte[]> give(NodeName node, byte[] command) {
+        return membership.give(node, command);
     }
 
     @Override

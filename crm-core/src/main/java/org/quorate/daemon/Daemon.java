@@ -290,7 +290,7 @@ final class Daemon implements AutoCloseable {
      */
     static Daemon start(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         var daemon = new Daemon(settings, guardians);
-        daemon.membership.takeErrandsWith(new ErrandRunner(settings.folders()));
+        daemon.membership.handleRemoteCommandsWith(new RemoteCommandRunner(settings.folders()));
         LOG.info("quorated runs node={} cluster={} socket={}", settings.node(), settings.cluster(),
                 settings.folders().socket());
         return daemon;

@@ -359,7 +359,7 @@ public final class FakeControl implements ClusterControl {
     }
 
     @Override
-    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
+    public CompletableFuture<byte[]> give(NodeName node, byte[] command) {
         return CompletableFuture.failedFuture(new IllegalStateException("there is no connection"));
     }
 

@@ -67,8 +67,8 @@ public interface ClusterControl extends ClusterView {
      */
     CompletionStage<Optional<List<Objection>>> inquire(String life, List<AgentCall> calls);
 
-    /** Hands an errand to another node. Unlike the stages here, its reply can fail or stay open. */
-    CompletableFuture<byte[]> give(NodeName node, byte[] errand);
+    /** Has another node run a command. Unlike the stages here, its reply can fail or stay open. */
+    CompletableFuture<byte[]> give(NodeName node, byte[] command);
 
     Invitations invitations();
 

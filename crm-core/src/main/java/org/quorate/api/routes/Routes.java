@@ -113,7 +113,7 @@ public final class Routes {
         post("/v1/node/confirm-dead", Right.ADMIN, nodes::confirmDead);
         post("/v1/cluster/stop", Right.ADMIN, nodes::stop);
         post("/v1/cluster/restart", Right.ADMIN, nodes::restart);
-        post("/v1/cluster/errand", Right.ADMIN, new ErrandCall(control)::answer);
+        post("/v1/cluster/errand", Right.ADMIN, new RemoteCommandCall(control)::answer);
         post("/v1/cluster/links", Right.ADMIN, new LinksCall(control, clock, waiting.submitting())::answer);
         var witness = new WitnessCalls(control, clock, edits);
         get("/v1/cluster/witness", _ -> witness.show());

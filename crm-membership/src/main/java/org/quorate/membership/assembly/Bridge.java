@@ -5,11 +5,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.quorate.membership.BootClock;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.Leadership;
 import org.quorate.membership.MembershipEvent;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Timings;
 import org.quorate.membership.heartbeat.Heartbeats;
 import org.quorate.membership.heartbeat.LogControl;
@@ -34,7 +34,7 @@ final class Bridge implements LogListener, LogControl {
     private volatile @Nullable ReopeningLog log;
     private volatile @Nullable Heartbeats heartbeats;
     private volatile @Nullable Heartbeats memory;
-    private volatile ErrandTaker errands = ErrandTaker.NOBODY;
+    private volatile RemoteCommandHandler remoteCommands = RemoteCommandHandler.NOBODY;
     private volatile boolean closing;
 
     Bridge(Timings timings, BootClock clock, Epochs epochs) {
@@ -163,13 +163,13 @@ final class Bridge implements LogListener, LogControl {
         return known == null ? KnownLinks.NONE : known.links();
     }
 
-    void takeErrandsWith(ErrandTaker taker) {
-        errands = taker;
+    void handleRemoteCommandsWith(RemoteCommandHandler handler) {
+        remoteCommands = handler;
     }
 
     @Override
-    public CompletionStage<byte[]> take(byte[] errand) {
-        return errands.take(errand);
+    public CompletionStage<byte[]> take(byte[] command) {
+        return remoteCommands.take(command);
     }
 
     private Optional<RatisAgreedLog> open() {

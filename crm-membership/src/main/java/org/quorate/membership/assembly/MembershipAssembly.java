@@ -18,7 +18,6 @@ import org.quorate.membership.AgreedLog;
 import org.quorate.membership.AgreedState;
 import org.quorate.membership.BootClock;
 import org.quorate.membership.BootTag;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Lease;
@@ -31,6 +30,7 @@ import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Owner;
 import org.quorate.membership.Reach;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Standings;
 import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.Vitals;
@@ -296,13 +296,13 @@ public final class MembershipAssembly implements Membership {
                 .waitedAtLeast(log.open().map(RatisAgreedLog::longestWait).orElse(Duration.ZERO));
     }
 
-    public void takeErrandsWith(ErrandTaker taker) {
-        bridge.takeErrandsWith(taker);
+    public void handleRemoteCommandsWith(RemoteCommandHandler handler) {
+        bridge.handleRemoteCommandsWith(handler);
     }
 
-    /** Hands an errand to another voter. The caller must cancel a reply that does not come. */
-    public CompletableFuture<byte[]> give(NodeName node, byte[] errand) {
-        return log.open().flatMap(replica -> replica.give(node, errand))
+    /** Sends a remote command to another voter. The caller must cancel a reply that does not come. */
+    public CompletableFuture<byte[]> give(NodeName node, byte[] command) {
+        return log.open().flatMap(replica -> replica.give(node, command))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IOException("there is no connection")));
     }
 

@@ -1,12 +1,12 @@
 package org.quorate.membership.ratis;
 
 import java.util.Optional;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 
 /** The log's callbacks. They run on log threads and must not block. */
-public interface LogListener extends ErrandTaker {
+public interface LogListener extends RemoteCommandHandler {
 
     /**
      * Reports that all entries up to {@code logIndex} are applied. The newest command among them is at

@@ -55,7 +55,7 @@ final class LogPorts {
         open.add(GrpcServer.listen(new HostPort(host, endpoint.listen().port()), endpoint.tls(),
                 shown -> {
                     var gate = endpoint.gates().apply(shown);
-                    return ErrandMethod.before(requests.behind(gate), gate, endpoint.errands());
+                    return RemoteCommandMethod.before(requests.behind(gate), gate, endpoint.remoteCommands());
                 }));
     }
 

@@ -109,8 +109,8 @@ final class PeerConnections implements RaftServerRpc {
         });
     }
 
-    Optional<CompletableFuture<byte[]>> give(RaftPeerId peer, byte[] errand) {
-        return client(peer).map(routes -> routes.give(errand));
+    Optional<CompletableFuture<byte[]>> give(RaftPeerId peer, byte[] command) {
+        return client(peer).map(routes -> routes.give(command));
     }
 
     Link.Passage passage(RaftPeerId peer, int link) {

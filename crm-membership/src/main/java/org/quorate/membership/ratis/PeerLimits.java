@@ -58,12 +58,12 @@ final class PeerLimits {
     }
 
     /**
-     * A restricted arbiter must not give errands, nor write the part of a log in which unsigned entries
+     * A restricted arbiter must not send commands, nor write the part of a log in which unsigned entries
      * count.
      */
     Optional<String> ofRestrictedArbiter(Object message) {
-        if (message instanceof ErrandMethod) {
-            return Optional.of("a restricted arbiter gives no errand");
+        if (message instanceof RemoteCommandMethod) {
+            return Optional.of("a restricted arbiter sends no remote command");
         }
         if (!(message instanceof AppendEntriesRequestProto
                 || message instanceof InstallSnapshotRequestProto)) {

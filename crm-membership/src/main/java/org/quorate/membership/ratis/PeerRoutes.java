@@ -50,8 +50,8 @@ final class PeerRoutes {
         return reply;
     }
 
-    CompletableFuture<byte[]> give(byte[] errand) {
-        return choose(links.get()).give(errand);
+    CompletableFuture<byte[]> give(byte[] command) {
+        return choose(links.get()).give(command);
     }
 
     /** Calls that wait on a link which has failed are ended, so that their callers repeat them at once. */

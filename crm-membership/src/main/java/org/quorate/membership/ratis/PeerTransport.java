@@ -14,9 +14,9 @@ import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
+import org.quorate.membership.RemoteCommandHandler;
 
 /** Plugs our transport into Ratis, which creates this class by its name. */
 public final class PeerTransport implements RpcType {
@@ -28,7 +28,8 @@ public final class PeerTransport implements RpcType {
     }
 
     /** @param gates gets each caller's certificates; none without TLS */
-    record Endpoint(HostPort listen, KnownLinks links, ErrandTaker errands, Optional<SSLContext> tls,
+    record Endpoint(HostPort listen, KnownLinks links, RemoteCommandHandler remoteCommands,
+            Optional<SSLContext> tls,
             Function<List<X509Certificate>, Gate> gates) {
 
         Parameters asParameters() {

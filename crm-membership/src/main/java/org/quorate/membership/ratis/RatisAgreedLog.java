@@ -219,8 +219,8 @@ public final class RatisAgreedLog implements LogControl {
                 .orElse(link);
     }
 
-    public Optional<CompletableFuture<byte[]>> give(NodeName node, byte[] errand) {
-        return peers.idOf(node).flatMap(peer -> connections.give(peer, errand));
+    public Optional<CompletableFuture<byte[]>> give(NodeName node, byte[] command) {
+        return peers.idOf(node).flatMap(peer -> connections.give(peer, command));
     }
 
     @Override

@@ -60,8 +60,8 @@ final class TestedConnection {
         return reply;
     }
 
-    CompletableFuture<byte[]> give(byte[] errand) {
-        return client.call(ErrandMethod.GRPC, errand);
+    CompletableFuture<byte[]> give(byte[] request) {
+        return client.call(RemoteCommandMethod.GRPC, request);
     }
 
     void tick() {

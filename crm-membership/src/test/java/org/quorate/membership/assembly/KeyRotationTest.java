@@ -228,17 +228,18 @@ class KeyRotationTest {
     }
 
     @Test
-    void aRestrictedArbiterTakesErrandsButGivesNone() throws IOException {
+    void aRestrictedArbiterRunsRemoteCommandsButSendsNone() throws IOException {
         rotate(ARBITER);
         cluster.running.values()
-                .forEach(node -> node.membership().takeErrandsWith(CompletableFuture::completedFuture));
-        var errand = "stop".getBytes(UTF_8);
+                .forEach(node -> node.membership()
+                        .handleRemoteCommandsWith(CompletableFuture::completedFuture));
+        var request = "stop".getBytes(UTF_8);
 
         await().atMost(TestCluster.LIMIT).untilAsserted(() -> {
-            assertThat(node(N1).membership().give(ARBITER, errand)).succeedsWithin(TestCluster.LIMIT)
-                    .isEqualTo(errand);
-            assertThat(node(ARBITER).membership().give(N1, errand)).failsWithin(TestCluster.LIMIT)
-                    .withThrowableThat().withMessageContaining("gives no errand");
+            assertThat(node(N1).membership().give(ARBITER, request)).succeedsWithin(TestCluster.LIMIT)
+                    .isEqualTo(request);
+            assertThat(node(ARBITER).membership().give(N1, request)).failsWithin(TestCluster.LIMIT)
+                    .withThrowableThat().withMessageContaining("sends no remote command");
         });
     }
 }

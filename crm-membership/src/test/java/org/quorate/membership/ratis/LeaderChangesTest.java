@@ -23,12 +23,12 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.LogPeer;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Timings;
 import org.quorate.membership.setup.VoterMarker;
 
@@ -126,7 +126,8 @@ class LeaderChangesTest {
                         : RaftPeers.atSetUp(settings, marker(node)))
                 .setProperties(properties)
                 .setParameters(
-                        new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+                        new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE,
+                                RemoteCommandHandler.NOBODY,
                                 Optional.empty(),
                                 _ -> _ -> Optional.empty()).asParameters())
                 .setStateMachine(new BaseStateMachine()).setOption(RaftStorage.StartupOption.FORMAT).build();

@@ -26,11 +26,11 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.ProtoUtils;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Timings;
 
 /** A replica of Ratis with our settings. The test plays its leader. */
@@ -58,7 +58,8 @@ final class LoneFollower {
     RaftServer open(Path data, StateMachine machine, Consumer<RaftProperties> change) throws IOException {
         var self = new NodeName("follower");
         var settings = new LogSettings(self, new TreeMap<>(Map.of(self, address)), data, Timings.DEFAULT);
-        var parameters = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+        var parameters = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE,
+                RemoteCommandHandler.NOBODY,
                 Optional.empty(),
                 _ -> _ -> Optional.empty()).asParameters();
         var properties = RaftOptions.of(settings, Duration.ofSeconds(1));

@@ -39,11 +39,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Timings;
 import org.quorate.membership.setup.VoterMarker;
 
@@ -198,7 +198,8 @@ class MixedTransportsTest {
             properties.set("raft.grpc.server.heartbeat.channel", "false");
             properties.set("raft.client.rpc.request.timeout", LIMIT.toSeconds() + "s");
         }
-        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE,
+                RemoteCommandHandler.NOBODY,
                 Optional.empty(),
                 _ -> _ -> refusals.getAndDecrement() > 0 ? Optional.of("not now") : Optional.empty());
         var server = RaftServer.newBuilder().setServerId(peer(node).getId())

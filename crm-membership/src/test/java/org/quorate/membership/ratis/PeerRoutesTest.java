@@ -16,13 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.HostPort;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.Link;
 import org.quorate.membership.Link.Passage;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.grpc.GrpcServer;
 
 /** A peer with two links on loopback. It answers each call with the number of the link. */
@@ -36,7 +36,7 @@ class PeerRoutesTest {
     private final Set<Integer> unheard = ConcurrentHashMap.newKeySet();
     private final Map<Integer, Integer> longestAnswered = new ConcurrentHashMap<>();
     private final PeerRoutes routes = new PeerRoutes(first,
-            new PeerTransport.Endpoint(first, KnownLinks.NONE, ErrandTaker.NOBODY,
+            new PeerTransport.Endpoint(first, KnownLinks.NONE, RemoteCommandHandler.NOBODY,
                     Optional.empty(), _ -> _ -> Optional.empty()),
             () -> List.of(link(0), link(1)));
 

@@ -28,10 +28,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.quorate.membership.ErrandTaker;
 import org.quorate.membership.FreePorts;
 import org.quorate.membership.KnownLinks;
 import org.quorate.membership.NodeName;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.membership.Timings;
 import org.quorate.membership.grpc.GrpcServer;
 import org.quorate.membership.setup.VoterMarker;
@@ -64,7 +64,8 @@ class ReplicatorTest {
                 new TreeMap<>(Map.of(LEADER, FreePorts.next(), new NodeName("follower"), address)), data,
                 Timings.DEFAULT);
         var marker = new VoterMarker(group.getUuid(), LEADER, 1, VoterMarker.Log.NEVER_STARTED);
-        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE, ErrandTaker.NOBODY,
+        var endpoint = new PeerTransport.Endpoint(settings.listen(), KnownLinks.NONE,
+                RemoteCommandHandler.NOBODY,
                 Optional.empty(),
                 _ -> _ -> Optional.empty());
         server = RaftServer.newBuilder().setServerId(RaftPeerId.valueOf(marker.peerId()))

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.quorate.crmsh.commands.hosts.Errands;
 import org.quorate.crmsh.commands.hosts.Hosts;
+import org.quorate.crmsh.commands.hosts.RemoteShell;
 import org.quorate.crmsh.commands.session.Refusal;
 import org.quorate.crmsh.commands.session.Replies;
 import org.quorate.crmsh.commands.session.Session;
@@ -33,14 +33,14 @@ final class ClusterServices {
     private final Session session;
     private final Duration limit;
     private final Hosts hosts;
-    private final Errands errands;
+    private final RemoteShell remoteShell;
 
     /** @param limit how long one node may take to leave */
     ClusterServices(Session session, Duration limit) {
         this.session = session;
         this.limit = limit;
         this.hosts = new Hosts(session, limit.plus(MARGIN));
-        this.errands = new Errands(session, hosts, limit.plus(MARGIN));
+        this.remoteShell = new RemoteShell(session, hosts, limit.plus(MARGIN));
     }
 
     /** Whether the command has {@code --all} or nodes. Refuses both together. */
@@ -68,11 +68,11 @@ final class ClusterServices {
         for (var node : selfLast(named)) {
             awaitEarlierRestart();
             long before = session.status(STATUS_LIMIT).map(status -> incarnation(status, node)).orElse(0L);
-            hosts.report(List.of(errands.end(node,
+            hosts.report(List.of(remoteShell.end(node,
                     status -> Optional.of("quorated is running")
                             .filter(_ -> incarnation(status, node) > before),
                     "cluster", "restart", "--timeout", time)));
-            errands.ask(node, "cluster", "wait", "--timeout", time).orRefuse();
+            remoteShell.ask(node, "cluster", "wait", "--timeout", time).orRefuse();
         }
     }
 
@@ -107,7 +107,7 @@ final class ClusterServices {
     void stop(List<String> named, List<String> options) {
         var nodes = new ArrayList<>(selfLast(named));
         for (var node : List.copyOf(nodes)) {
-            var probe = errands.ask(node, "cluster", "status");
+            var probe = remoteShell.ask(node, "cluster", "status");
             if (probe.error().contains(Replies.NOT_RUNNING) || (probe.exit() != 0 && hasLeft(node))) {
                 session.say(Replies.NOT_RUNNING + " on " + probe.host());
                 nodes.remove(probe.host());
@@ -122,7 +122,7 @@ final class ClusterServices {
         words.addAll(options);
         for (var node : nodes) {
             hosts.report(List.of(
-                    errands.end(node, status -> departure(status, node), words.toArray(String[]::new))));
+                    remoteShell.end(node, status -> departure(status, node), words.toArray(String[]::new))));
         }
     }
 

@@ -14,8 +14,8 @@ import org.quorate.codec.CodecException;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.CallResult;
-import org.quorate.crmsh.commands.hosts.Errands;
 import org.quorate.crmsh.commands.hosts.Hosts;
+import org.quorate.crmsh.commands.hosts.RemoteShell;
 import org.quorate.crmsh.commands.session.Session;
 import org.quorate.crmsh.history.LogExcerpt;
 import org.quorate.status.ClusterStatus;
@@ -78,7 +78,7 @@ record NodeFiles(Session session, ReportOptions options) {
         var login = options.has("u") ? options.all("u").getLast() + "@" + node : node;
         var command = words.toArray(String[]::new);
         var finished = login.equals(node) && ssh.isEmpty()
-                ? new Errands(session, hosts, session.options().limit()).ask(node, command)
+                ? new RemoteShell(session, hosts, session.options().limit()).ask(node, command)
                 : hosts.run(login, hosts.crm(command));
         if (finished.exit() != 0) {
             throw new IOException("ssh exited with " + finished.exit() + ": " + finished.error().strip());

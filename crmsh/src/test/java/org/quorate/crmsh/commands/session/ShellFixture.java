@@ -125,8 +125,8 @@ public final class ShellFixture implements AutoCloseable {
         if (unanswered.stream().anyMatch(request.line()::endsWith)) {
             return new FakeDaemon.Answer(0, "");
         }
-        var errand = "/v1/cluster/errand";
-        return request.line().endsWith(errand) && !answers.containsKey(errand)
+        var path = "/v1/cluster/errand";
+        return request.line().endsWith(path) && !answers.containsKey(path)
                 ? new FakeDaemon.Answer(503, "{\"problems\":[]}")
                 : FakeDaemon.Answer.ok(answer(request));
     }

@@ -18,9 +18,9 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.ownership.Owners;
 
 /** Has another node's daemon run a command of its shell. */
-record ErrandCall(ClusterControl control) {
+record RemoteCommandCall(ClusterControl control) {
 
-    /** A daemon that has just joined takes errands a moment later. */
+    /** A daemon that has just joined takes remote commands a moment later. */
     private static final Duration CONTACT = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofMillis(200);
 
@@ -36,7 +36,7 @@ record ErrandCall(ClusterControl control) {
                 .orElse(RemoteOutput.NONE));
     }
 
-    /** Tells an errand that never arrived from one that has ended its daemon. */
+    /** Tells a remote command that never arrived from one that has ended its daemon. */
     private void requireContact(Call call, NodeName node) throws InterruptedException {
         long end = System.nanoTime() + CONTACT.toNanos();
         while (mayAnswer(node) && System.nanoTime() - end < 0) {
@@ -55,9 +55,9 @@ record ErrandCall(ClusterControl control) {
                 && heard.compareTo(Owners.timings(control.state().configuration()).failureDetection()) <= 0;
     }
 
-    private Optional<byte[]> reply(Call call, NodeName node, byte[] errand, Duration limit)
+    private Optional<byte[]> reply(Call call, NodeName node, byte[] command, Duration limit)
             throws InterruptedException {
-        var reply = control.give(node, errand);
+        var reply = control.give(node, command);
         try {
             var ended = new CountDownLatch(1);
             var _ = reply.whenComplete((_, _) -> ended.countDown());

@@ -16,7 +16,7 @@ import org.quorate.status.ClusterStatus;
 /**
  * Runs commands of {@code crm} on nodes: through their daemons where they answer, and otherwise through ssh.
  */
-public record Errands(Session session, Hosts hosts, Duration limit) {
+public record RemoteShell(Session session, Hosts hosts, Duration limit) {
 
     /** For a command that changes nothing. */
     public Hosts.Finished ask(String node, String... words) {

@@ -15,7 +15,7 @@ import org.quorate.codec.ClusterReplies.RemoteOutput;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
 import org.quorate.daemon.settings.DaemonSettings;
-import org.quorate.membership.ErrandTaker;
+import org.quorate.membership.RemoteCommandHandler;
 import org.quorate.model.text.Printable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +24,9 @@ import org.slf4j.LoggerFactory;
  * Runs a command of this node's shell for another node, in place of ssh. The command has a session of its
  * own, so it outlives this daemon and the caller. Thread-safe.
  */
-final class ErrandRunner implements ErrandTaker {
+final class RemoteCommandRunner implements RemoteCommandHandler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ErrandRunner.class);
+    private static final Logger LOG = LoggerFactory.getLogger(RemoteCommandRunner.class);
     private static final Set<List<String>> COMMANDS = Set.of(List.of("cluster", "status"),
             List.of("cluster", "wait"), List.of("cluster", "stop"), List.of("cluster", "restart"),
             List.of("report", "--node-files"));
@@ -38,17 +38,17 @@ final class ErrandRunner implements ErrandTaker {
     private final DaemonSettings.Folders folders;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
-    ErrandRunner(DaemonSettings.Folders folders) {
+    RemoteCommandRunner(DaemonSettings.Folders folders) {
         this.folders = folders;
     }
 
-    /** An empty errand only asks whether this node takes any. */
+    /** An empty remote command only asks whether this node takes any. */
     @Override
-    public CompletableFuture<byte[]> take(byte[] errand) {
-        if (errand.length == 0) {
-            return CompletableFuture.completedFuture(errand);
+    public CompletableFuture<byte[]> take(byte[] request) {
+        if (request.length == 0) {
+            return CompletableFuture.completedFuture(request);
         }
-        var words = JsonAt.root(Json.read(errand)).list("words", JsonAt::text);
+        var words = JsonAt.root(Json.read(request)).list("words", JsonAt::text);
         if (!COMMANDS.contains(words.stream().limit(2).toList())) {
             return CompletableFuture
                     .completedFuture(reply(2, "", "that command is not run for another node"));
@@ -78,8 +78,8 @@ final class ErrandRunner implements ErrandTaker {
         var command = new ArrayList<>(List.of("setsid", folders.program().resolve("bin/crm").toString(),
                 "--settings", folders.settings().toString()));
         command.addAll(words);
-        var outFile = Files.createTempFile(folders.run(), "errand", ".out");
-        var errorFile = Files.createTempFile(folders.run(), "errand", ".err");
+        var outFile = Files.createTempFile(folders.run(), "remote", ".out");
+        var errorFile = Files.createTempFile(folders.run(), "remote", ".err");
         try (var out = Files.newInputStream(outFile); var error = Files.newInputStream(errorFile)) {
             Process process;
             try {
