@@ -55,7 +55,7 @@ public record CheckSettings(Subject subject, String attribute, Duration timeout,
         return new CheckReader(resource, parameters).read();
     }
 
-    /** Without a weight, turns a number into a verdict: anything but 0 is a failure. */
+    /** Without a weight, turns a number into a pass or a failure: anything but 0 is a failure. */
     Finding judged(Finding finding) {
         if (weight != 0 || !(finding instanceof Finding.Counted(var number))) {
             return finding;

@@ -8,24 +8,24 @@ import org.quorate.model.text.Printable;
  * The state of a check. The first attempt sets it. Then the check fails after {@code fall} consecutive
  * failures, and passes again after {@code rise} consecutive successes.
  *
- * @param verdict the current verdict
- * @param against how many consecutive attempts have contradicted the verdict
+ * @param health the current health
+ * @param against how many consecutive attempts have contradicted the health
  * @param number the last number read; 0 if the check reads none
  * @param why why it failed; empty while it passes
  */
-public record CheckState(Verdict verdict, int against, long number, String why) {
+public record CheckState(Health health, int against, long number, String why) {
 
     private static final Pattern FORM = Pattern.compile("(PASSES|FAILS) (\\d{1,9}) (-?\\d{1,18}) (.*)");
 
     /** Whether the check passes. */
-    public enum Verdict {
+    public enum Health {
         PASSES, FAILS
     }
 
     public static CheckState first(Finding finding, CheckSettings settings) {
         return switch (settings.beginning()) {
             case UNDECIDED -> of(settings.judged(finding));
-            case FAILED -> new CheckState(Verdict.FAILS, 0, 0,
+            case FAILED -> new CheckState(Health.FAILS, 0, 0,
                     "it passes after " + settings.rise() + " successful checks in a row")
                     .after(finding, settings);
         };
@@ -33,9 +33,9 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
 
     private static CheckState of(Finding judged) {
         return switch (judged) {
-            case Finding.Passed() -> new CheckState(Verdict.PASSES, 0, 0, "");
-            case Finding.Failed(var why) -> new CheckState(Verdict.FAILS, 0, 0, why);
-            case Finding.Counted(var number) -> new CheckState(Verdict.PASSES, 0, number, "");
+            case Finding.Passed() -> new CheckState(Health.PASSES, 0, 0, "");
+            case Finding.Failed(var why) -> new CheckState(Health.FAILS, 0, 0, why);
+            case Finding.Counted(var number) -> new CheckState(Health.PASSES, 0, number, "");
         };
     }
 
@@ -44,19 +44,19 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
         var judged = settings.judged(finding);
         return switch (judged) {
             case Finding.Passed() ->
-                verdict == Verdict.PASSES ? unopposed() : opposed(judged, settings.rise());
+                health == Health.PASSES ? unopposed() : opposed(judged, settings.rise());
             case Finding.Failed _ ->
-                verdict == Verdict.FAILS ? unopposed() : opposed(judged, settings.fall());
+                health == Health.FAILS ? unopposed() : opposed(judged, settings.fall());
             case Finding.Counted _ -> of(judged);
         };
     }
 
     private CheckState unopposed() {
-        return against == 0 ? this : new CheckState(verdict, 0, number, why);
+        return against == 0 ? this : new CheckState(health, 0, number, why);
     }
 
     private CheckState opposed(Finding judged, int enough) {
-        return against + 1 >= enough ? of(judged) : new CheckState(verdict, against + 1, number, why);
+        return against + 1 >= enough ? of(judged) : new CheckState(health, against + 1, number, why);
     }
 
     /**
@@ -66,7 +66,7 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
      */
     public String value(CheckSettings settings) {
         long weight = settings.weight();
-        boolean passes = verdict == Verdict.PASSES;
+        boolean passes = health == Health.PASSES;
         if (weight == 0) {
             return passes ? "1" : "0";
         }
@@ -78,7 +78,7 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
 
     /** Formats the state as one line, for {@link #parse}. */
     public String text() {
-        return verdict + " " + against + " " + number + " " + Printable.line(why);
+        return health + " " + against + " " + number + " " + Printable.line(why);
     }
 
     /** Empty for anything that {@link #text} would not write. */
@@ -86,7 +86,7 @@ public record CheckState(Verdict verdict, int against, long number, String why) 
         var match = FORM.matcher(text.strip() + " ");
         return match.matches()
                 ? Optional
-                        .of(new CheckState(Verdict.valueOf(match.group(1)), Integer.parseInt(match.group(2)),
+                        .of(new CheckState(Health.valueOf(match.group(1)), Integer.parseInt(match.group(2)),
                                 Long.parseLong(match.group(3)), match.group(4).strip()))
                 : Optional.empty();
     }

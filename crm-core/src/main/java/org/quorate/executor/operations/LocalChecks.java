@@ -17,7 +17,7 @@ import org.quorate.agent.ExitCode;
 import org.quorate.agent.Shortage;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.agent.check.CheckState;
-import org.quorate.agent.check.CheckState.Verdict;
+import org.quorate.agent.check.CheckState.Health;
 import org.quorate.agent.check.Finding;
 import org.quorate.agent.check.Subject;
 import org.quorate.executor.check.CheckRunner;
@@ -112,7 +112,7 @@ public final class LocalChecks implements Operations {
         }
         var before = Optional.ofNullable(standings.get(call.resource())).or(() -> kept(call));
         var standing = runAttempt(call, settings, run, before);
-        var now = standing.verdict() == Verdict.PASSES
+        var now = standing.health() == Health.PASSES
                 ? ended(ExitCode.OK)
                 : new AgentOutcome.Exited(ExitCode.DEGRADED, "the check fails: " + standing.why(), "");
         return shown.compute(call.resource(),

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.check.CheckSettings.Beginning;
-import org.quorate.agent.check.CheckState.Verdict;
+import org.quorate.agent.check.CheckState.Health;
 import org.quorate.membership.HostPort;
 
 /** How a check evaluates its results. */
@@ -31,17 +31,17 @@ class CheckStateTest {
     }
 
     @Test
-    void theFirstAttemptSetsTheVerdict() {
-        assertThat(after(GOOD).verdict()).isEqualTo(Verdict.PASSES);
-        assertThat(after(BAD)).isEqualTo(new CheckState(Verdict.FAILS, 0, 0, "it refuses"));
+    void theFirstAttemptSetsTheHealth() {
+        assertThat(after(GOOD).health()).isEqualTo(Health.PASSES);
+        assertThat(after(BAD)).isEqualTo(new CheckState(Health.FAILS, 0, 0, "it refuses"));
     }
 
     @Test
     void laterChangesNeedConsecutiveResults() {
-        assertThat(after(GOOD, BAD, BAD).verdict()).isEqualTo(Verdict.PASSES);
-        assertThat(after(GOOD, BAD, BAD, GOOD, BAD, BAD).verdict()).isEqualTo(Verdict.PASSES);
+        assertThat(after(GOOD, BAD, BAD).health()).isEqualTo(Health.PASSES);
+        assertThat(after(GOOD, BAD, BAD, GOOD, BAD, BAD).health()).isEqualTo(Health.PASSES);
         assertThat(after(GOOD, BAD, BAD, BAD)).isEqualTo(after(BAD));
-        assertThat(after(BAD, GOOD).verdict()).isEqualTo(Verdict.FAILS);
+        assertThat(after(BAD, GOOD).health()).isEqualTo(Health.FAILS);
         assertThat(after(BAD, GOOD, GOOD)).isEqualTo(after(GOOD));
     }
 
@@ -50,9 +50,9 @@ class CheckStateTest {
         var settings = new CheckSettings(SERVER, "c", Duration.ofSeconds(1), 3, 1, 0, Beginning.FAILED);
         var standing = CheckState.first(GOOD, settings).after(GOOD, settings);
 
-        assertThat(standing.verdict()).isEqualTo(Verdict.FAILS);
+        assertThat(standing.health()).isEqualTo(Health.FAILS);
         assertThat(standing.after(GOOD, settings)).isEqualTo(after(GOOD));
-        assertThat(standing.after(BAD, settings).after(GOOD, settings).verdict()).isEqualTo(Verdict.FAILS);
+        assertThat(standing.after(BAD, settings).after(GOOD, settings).health()).isEqualTo(Health.FAILS);
     }
 
     @Test
@@ -80,10 +80,10 @@ class CheckStateTest {
 
     @Test
     void theStateSurvivesARoundTripAsText() {
-        var standing = new CheckState(Verdict.FAILS, 2, -3, "it exited with 1: no\nsuch thing");
+        var standing = new CheckState(Health.FAILS, 2, -3, "it exited with 1: no\nsuch thing");
 
         assertThat(CheckState.parse(standing.text() + "\n"))
-                .contains(new CheckState(Verdict.FAILS, 2, -3, "it exited with 1: no\\nsuch thing"));
+                .contains(new CheckState(Health.FAILS, 2, -3, "it exited with 1: no\\nsuch thing"));
         assertThat(CheckState.parse(after(GOOD).text())).contains(after(GOOD));
         assertThat(CheckState.parse("")).isEmpty();
         assertThat(CheckState.parse("PASSES 99999999999 0 ")).isEmpty();

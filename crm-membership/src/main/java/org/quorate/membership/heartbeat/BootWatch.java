@@ -20,7 +20,7 @@ final class BootWatch {
     private static final int MOST = 16;
 
     /** What to do with an authentic datagram. */
-    enum Verdict {
+    enum Admission {
         ADMIT,
         /** Drop it. The boot that the log knows has not been silent for long enough. */
         HOLD,
@@ -36,11 +36,11 @@ final class BootWatch {
     private final SequencedSet<BootTag> copies = new LinkedHashSet<>();
 
     /** @param known what the log says of the peer, as far as this node has applied it */
-    Verdict judge(long life, long sequence, Optional<NodeStanding> known, Timings timings, long now) {
+    Admission judge(long life, long sequence, Optional<NodeStanding> known, Timings timings, long now) {
         long detection = timings.failureDetection().toNanos();
         long since = note(life, sequence, detection, now).since();
         if (known.isEmpty() || !BootTag.ofLife(life).differsFrom(known.get().boot())) {
-            return Verdict.ADMIT;
+            return Admission.ADMIT;
         }
         var oldHeardAt = lastHeard(known.get().boot());
         // A last datagram of a machine that has really rebooted may be late, but not by a whole lease.
@@ -52,13 +52,13 @@ final class BootWatch {
             }
         }
         if (copies.contains(BootTag.ofLife(life))) {
-            return Verdict.REFUSE;
+            return Admission.REFUSE;
         }
         // An earlier silence may have been the network's. Only hearing the new boot shows that it works.
         boolean isTooEarly = known.get().keepsData() && now - since < 2 * detection;
         return isTooEarly || (oldHeardAt.isPresent() && now - oldHeardAt.getAsLong() < 2 * detection)
-                ? Verdict.HOLD
-                : Verdict.ADMIT;
+                ? Admission.HOLD
+                : Admission.ADMIT;
     }
 
     /** A datagram that is duplicated or replayed is no sign of life. */

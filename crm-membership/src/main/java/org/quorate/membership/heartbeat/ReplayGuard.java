@@ -28,21 +28,21 @@ final class ReplayGuard {
     private int unanswered;
 
     /** The decision about a received datagram. */
-    sealed interface Verdict {}
+    sealed interface Disposition {}
 
-    record Accepted() implements Verdict {}
+    record Accepted() implements Disposition {}
 
     /** Drop the datagram silently. Such datagrams occur in every network. */
-    record Dropped() implements Verdict {}
+    record Dropped() implements Disposition {}
 
     /** Drop the datagram and report it. Normal traffic never looks like this. */
-    record Replayed() implements Verdict {}
+    record Replayed() implements Disposition {}
 
     /** Drop the datagram and challenge the life that it claims to come from. */
-    record ToChallenge(long strangerLife, long nonce) implements Verdict {}
+    record ToChallenge(long strangerLife, long nonce) implements Disposition {}
 
     /** Drop the datagram. Its sender uses the peer's name but does not answer at the peer's address. */
-    record Stranger(long strangerLife) implements Verdict {}
+    record Stranger(long strangerLife) implements Disposition {}
 
     ReplayGuard(long ownLife, int links, LongSupplier random) {
         this.ownLife = ownLife;
@@ -55,7 +55,7 @@ final class ReplayGuard {
         return life;
     }
 
-    Verdict admit(Frame frame, long now) {
+    Disposition admit(Frame frame, long now) {
         boolean forAnotherLife = frame.toLife() != Frame.NO_LIFE && frame.toLife() != ownLife;
         if (frame.link() < 0 || frame.link() >= lastSequence.length || frame.life() == Frame.NO_LIFE) {
             return new Dropped();
@@ -75,7 +75,7 @@ final class ReplayGuard {
         return new Accepted();
     }
 
-    private Verdict admitStranger(Frame frame, boolean forAnotherLife, long now) {
+    private Disposition admitStranger(Frame frame, boolean forAnotherLife, long now) {
         boolean proves = frame.content() instanceof Frame.Echo(var echoed) && echoed == nonce
                 && frame.life() == strangerLife && !forAnotherLife;
         if (proves) {
@@ -91,7 +91,7 @@ final class ReplayGuard {
         return challenge(frame.life(), now);
     }
 
-    private Verdict challenge(long stranger, long now) {
+    private Disposition challenge(long stranger, long now) {
         nextChallengeAt = now + CHALLENGE_EVERY;
         if (stranger != strangerLife) {
             strangerLife = stranger;

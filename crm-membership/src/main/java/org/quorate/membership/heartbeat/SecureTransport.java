@@ -139,12 +139,12 @@ final class SecureTransport {
         if (frame.content() instanceof Frame.Challenge(var nonce) && forThisLife) {
             send(peer, frame.life(), new Frame.Echo(nonce), link);
         }
-        var verdict = peer.boots().judge(frame.life(), frame.sequence(),
+        var admission = peer.boots().judge(frame.life(), frame.sequence(),
                 Optional.ofNullable(nodes.get(peer.name())), timings, now);
-        if (verdict == BootWatch.Verdict.REFUSE) {
+        if (admission == BootWatch.Admission.REFUSE) {
             objectToCopy(link, source, frame, now);
         }
-        if (verdict != BootWatch.Verdict.ADMIT) {
+        if (admission != BootWatch.Admission.ADMIT) {
             return Optional.empty();
         }
         if (frame.content() instanceof Frame.Objection(var text) && forThisLife) {

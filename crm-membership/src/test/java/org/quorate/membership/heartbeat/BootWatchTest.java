@@ -15,7 +15,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.NodeStanding;
 import org.quorate.membership.Standing;
 import org.quorate.membership.Timings;
-import org.quorate.membership.heartbeat.BootWatch.Verdict;
+import org.quorate.membership.heartbeat.BootWatch.Admission;
 
 /** What a voter makes of a peer that sends under a new boot id. D is 500 ms. */
 class BootWatchTest {
@@ -30,11 +30,11 @@ class BootWatchTest {
     private boolean keepsData = true;
     private long sequence;
 
-    private Verdict hear(long life, long ms) {
+    private Admission hear(long life, long ms) {
         return hear(life, ++sequence, ms);
     }
 
-    private Verdict hear(long life, long number, long ms) {
+    private Admission hear(long life, long number, long ms) {
         return watch.judge(life, number,
                 Optional.of(new NodeStanding(new Incarnation(1), Standing.MEMBER, OLD, keepsData)),
                 Timings.DEFAULT, ms * MS);
@@ -43,15 +43,15 @@ class BootWatchTest {
     /** The time at which a new boot that sends from {@code fromMs} on is first admitted. */
     private long admittedAt(long fromMs) {
         return IntStream.range(0, 100).mapToLong(beat -> fromMs + (long) beat * PERIOD_MS)
-                .filter(ms -> hear(NEW, ms) == Verdict.ADMIT).findFirst().orElseThrow();
+                .filter(ms -> hear(NEW, ms) == Admission.ADMIT).findFirst().orElseThrow();
     }
 
     @Test
     void aRestartedDaemonAndOneOfAnEarlierVersionAreAdmittedAtOnce() {
         hear(ORIGINAL, 0);
 
-        assertThat(hear(OLD.life(99), 10)).isEqualTo(Verdict.ADMIT);
-        assertThat(hear(BootTag.UNKNOWN.life(NEW), 20)).isEqualTo(Verdict.ADMIT);
+        assertThat(hear(OLD.life(99), 10)).isEqualTo(Admission.ADMIT);
+        assertThat(hear(BootTag.UNKNOWN.life(NEW), 20)).isEqualTo(Admission.ADMIT);
     }
 
     @Test
@@ -73,13 +73,13 @@ class BootWatchTest {
     @ValueSource(booleans = {true, false})
     void aCopyIsRefusedAndTheOriginalKeepsItsPlace(boolean hasData) {
         keepsData = hasData;
-        var verdicts = new ArrayList<Verdict>();
+        var admissions = new ArrayList<Admission>();
         for (int ms = 0; ms < 5000; ms += PERIOD_MS) {
-            assertThat(hear(ORIGINAL, ms)).isEqualTo(Verdict.ADMIT);
-            verdicts.add(hear(NEW, ms + 1));
+            assertThat(hear(ORIGINAL, ms)).isEqualTo(Admission.ADMIT);
+            admissions.add(hear(NEW, ms + 1));
         }
 
-        assertThat(verdicts).doesNotContain(Verdict.ADMIT).endsWith(Verdict.REFUSE);
+        assertThat(admissions).doesNotContain(Admission.ADMIT).endsWith(Admission.REFUSE);
     }
 
     /** The copy draws the original's packets, so the original is lost and fenced. */
@@ -90,10 +90,10 @@ class BootWatchTest {
             hear(NEW, ms + 1);
         }
 
-        assertThat(hear(BootTag.ofLife(NEW).life(99), 60_000)).isEqualTo(Verdict.REFUSE);
+        assertThat(hear(BootTag.ofLife(NEW).life(99), 60_000)).isEqualTo(Admission.REFUSE);
         var rebooted = BootTag.of("third boot").life(1);
         IntStream.range(600, 610).forEach(beat -> hear(rebooted, (long) beat * PERIOD_MS));
-        assertThat(hear(rebooted, 61_000)).isEqualTo(Verdict.ADMIT);
+        assertThat(hear(rebooted, 61_000)).isEqualTo(Admission.ADMIT);
     }
 
     @Test
@@ -101,7 +101,7 @@ class BootWatchTest {
         hear(ORIGINAL, 0);
         hear(NEW, 1);
 
-        assertThat(hear(NEW, 30_000)).isEqualTo(Verdict.HOLD);
+        assertThat(hear(NEW, 30_000)).isEqualTo(Admission.HOLD);
     }
 
     @Test
@@ -112,10 +112,10 @@ class BootWatchTest {
         hear(ORIGINAL, 2, 2050);
         for (int ms = 2100; ms < 3050; ms += PERIOD_MS) {
             hear(ORIGINAL, 2, ms);
-            assertThat(hear(NEW, ms)).isEqualTo(Verdict.HOLD);
+            assertThat(hear(NEW, ms)).isEqualTo(Admission.HOLD);
         }
 
-        assertThat(hear(NEW, 3100)).isEqualTo(Verdict.ADMIT);
+        assertThat(hear(NEW, 3100)).isEqualTo(Admission.ADMIT);
     }
 
     /** Every pattern of lost datagrams over 14 periods, in which both machines send. */
@@ -135,7 +135,8 @@ class BootWatchTest {
                     quietSince = now;
                     wereBothHeard |= now > Timings.DEFAULT.lease().toNanos();
                 }
-                boolean isAdmitted = voter.judge(NEW, beat + 1, known, Timings.DEFAULT, now) == Verdict.ADMIT;
+                boolean isAdmitted = voter.judge(NEW, beat + 1, known, Timings.DEFAULT,
+                        now) == Admission.ADMIT;
                 assertThat(isAdmitted).isEqualTo(!wereBothHeard && now - quietSince >= 1000 * MS);
                 admitted += isAdmitted ? 1 : 0;
             }

@@ -17,12 +17,12 @@ class ReplayGuardTest {
     private long nextNonce = 41;
     private final ReplayGuard session = new ReplayGuard(OWN, 2, () -> ++nextNonce);
 
-    private ReplayGuard.Verdict admit(long life, long toLife, long sequence, Frame.Content content,
+    private ReplayGuard.Disposition admit(long life, long toLife, long sequence, Frame.Content content,
             long nowMs) {
         return session.admit(new Frame(0, PEER, SELF, life, toLife, sequence, 0, content), nowMs * MS);
     }
 
-    private ReplayGuard.Verdict say(long life, long sequence, long nowMs) {
+    private ReplayGuard.Disposition say(long life, long sequence, long nowMs) {
         return admit(life, OWN, sequence, new Frame.Objection("x"), nowMs);
     }
 
