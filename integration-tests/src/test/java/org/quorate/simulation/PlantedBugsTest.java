@@ -6,11 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +34,7 @@ import org.quorate.simulation.world.Seams;
  * Tests the simulator: it must detect each removed rule within a given number of seeds. Bugs that need one
  * exact order of many steps are in {@link ExhaustiveSearchTest}.
  */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class PlantedBugsTest {
 
     /** A removed rule, and the number of seeds within which it must be detected. */

@@ -2,12 +2,15 @@ package org.quorate.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.quorate.simulation.environment.Trace;
 import org.quorate.simulation.scenario.ClusterShape;
 import org.quorate.simulation.scenario.Scenario;
 
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class ReplayTest {
 
     @ParameterizedTest

@@ -6,15 +6,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.quorate.simulation.environment.Trace;
 import org.quorate.simulation.scenario.ClusterShape;
 import org.quorate.simulation.scenario.Scenario;
 import org.quorate.simulation.scenario.SimulatedCib;
 
 /** An end-to-end test with a planted bug: a failing seed is shrunk and printed with its replay command. */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SearchTest {
 
     private static final Pattern LEAST = Pattern.compile("least: (\\d+) of (\\d+) troubles");
