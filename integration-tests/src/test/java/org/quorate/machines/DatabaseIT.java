@@ -46,6 +46,7 @@ class DatabaseIT {
         database = new DatabaseRig(test.lab());
         database.start(test, _ -> {});
         database.load(test, test.node("arb"), database.configuration());
+        database.awaitRows(test);
     }
 
     @AfterAll
