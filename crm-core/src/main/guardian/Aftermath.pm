@@ -64,13 +64,6 @@ sub of_kills {
     return;
 }
 
-# An earlier release lists no resources. Its processes are all those whose mark passes this test.
-sub of_unlisted {
-    my ($is_meant) = @_;
-    push @{ $lanes{outside}{waiting} }, { resource => '', is_meant => $is_meant, known => [] };
-    return;
-}
-
 # Collects the children that have ended, and starts new ones. Returns whether there is more to do. On a crowded
 # machine a fork can wait for over 100 ms, so no sweep begins while a deadline is near.
 sub advance {
@@ -120,7 +113,6 @@ sub finish {
     delete @$lane{qw(child cases)};
     Budget::down(map { @{ $_->{orders} // [] } } @cases) if $name eq 'outside' || $name eq 'starts';
     delete $_->{lanes}{$name} for @cases;
-    main::note('gave up resources: all of an earlier release') if grep { $_->{is_meant} } @cases;
     my @ended = grep { $_->{orders} && !%{ $_->{lanes} } } @cases or return;
     for my $case (@ended) {
         delete $dying{ $case->{resource} };
@@ -146,7 +138,7 @@ sub end_outsiders {
     end_processes(\&Processes::all, @cases);
     $remove_addresses->(grep { $_->{start} } @cases);
     end_processes(\&Processes::all, @cases) if read_pid_files(@cases);
-    end_groups(grep { $_->{resource} } @cases);
+    end_groups(@cases);
     return;
 }
 
@@ -183,7 +175,7 @@ sub read_pid_files {
 sub end_processes {
     my ($candidates, @cases) = @_;
     my %case_of = map { $_->{resource} => $_ } @cases;
-    my $is_meant = sub { $case_of{ $_[0] } || ($case_of{''} && $case_of{''}{is_meant}->($_[0])) };
+    my $is_meant = sub { $case_of{ $_[0] } };
     my %known = map { my $case = $_; map { $_ => $case->{resource} } @{ $case->{known} } } @cases;
     my %killed;
     for (1 .. ROUNDS) {

@@ -11,7 +11,6 @@
 #                     mark, or for a resume the announcement.
 #   asked/wake        the daemon asks whether a guardian is at work; one that is removes the file
 #   opening/RESOURCE@PID@START-TICKS  announces that this process is about to thaw the resource or add its address
-#   spared            "PID START-TICKS" of the last daemon that obeys these files
 package Closings;
 use strict;
 use warnings;
@@ -120,11 +119,6 @@ sub openers {
     my %meant = map { $_ => 1 } @resources;
     return grep { @$_ == 3 && $meant{ $_->[0] } && Processes::runs(@$_[ 1, 2 ]) }
         map { [ split /@/, name_of($_) ] } entries("$run/opening");
-}
-
-sub is_obeyed_by {
-    my ($pid, $start) = @_;
-    return scalar grep { $_ eq "$pid $start" } lines("$run/spared");
 }
 
 1;

@@ -25,7 +25,7 @@ use Addresses;
 use Aftermath;
 use Budget;
 use Closings;
-use Files qw(entries lines name_of put);
+use Files qw(entries lines put);
 use GroupWriter;
 use Groups;
 use Kernel;
@@ -43,14 +43,6 @@ sub begin {
     ($run) = @_;
     Aftermath::begin($run, \&remove_addresses);
     return;
-}
-
-# The resources that have left a trace on this node.
-sub resources {
-    my @files = map { entries("$run/$_") } qw(addresses addresses-before paused services services-begun undo units);
-    my %names = map { $_ => 1 } Groups::resources(), map { name_of($_) } @files;
-    my @names = sort keys %names;
-    return @names;
 }
 
 # Carries out orders. $due_of gives a resource's deadline. Returns the number of addresses removed.

@@ -17,10 +17,6 @@ sub are_used {
     return $folder ne '-';
 }
 
-sub resources {
-    return are_used() ? map { name_of($_) } grep { -d } entries($folder) : ();
-}
-
 # The processes of a resource's group and of its subgroups.
 sub members {
     my ($resource) = @_;

@@ -9,9 +9,6 @@
 #             the node gives the resource up and at which it is due. The guardian may act between the two.
 #   enforced  "RESOURCE TIME": its deadlines up to that time are enforced. The next guardian must not take a
 #             resource that was killed for one that it can pause.
-#   exempt    resources to leave alone, one per line; only from earlier releases
-# The holds count only if "deadline" has their writer's start ticks. Otherwise a daemon of an earlier release wrote
-# it, and all resources but the exempt ones are due at the base.
 package Orders;
 use strict;
 use warnings;
@@ -21,16 +18,15 @@ use constant NEVER => 9**9**9;
 use constant TRIES => 10;
 
 my ($run, $deadlines, $file);
-my ($base, $pid, $start, $is_listed);
+my ($base, $pid, $start);
 my ($inode, $replaced) = (0, '');
 my (@own, @holds);
 # The earliest LATEST and AFTER-BASE of the holds that are still to be enforced.
 my ($latest, $after_base) = (NEVER, NEVER);
 # How many holds have a deadline, and by how much the guardian may act before any of them.
 my ($guarded, $may_be_early) = (0, 0);
-# The time up to which each resource's deadlines are enforced, and the same without holds.
+# The time up to which each resource's deadlines are enforced.
 my %enforced;
-my $all_enforced = 0;
 # The deadline of each resource that was enforced ahead of its time. An earlier one is still open.
 my %enforced_early;
 
@@ -73,7 +69,6 @@ sub look {
         read_holds();
     }
     ($base, $pid, $start) = "@numbers" eq $replaced ? @own : @numbers;
-    $is_listed = @own && $start == $own[2];
     return $inode != $before;
 }
 
@@ -117,12 +112,12 @@ sub is_open {
 }
 
 sub guarded {
-    return $is_listed ? ($guarded, $may_be_early) : (0, 0);
+    return ($guarded, $may_be_early);
 }
 
 # Pairs of a resource and its deadline, for those that have one.
 sub deadlines {
-    return map { @$_ } grep { $_->[1] < NEVER } map { [ $_->[0], due_at(@$_[ 2, 3 ]) ] } $is_listed ? @holds : ();
+    return map { @$_ } grep { $_->[1] < NEVER } map { [ $_->[0], due_at(@$_[ 2, 3 ]) ] } @holds;
 }
 
 # The daemon's pid and start ticks.
@@ -133,7 +128,6 @@ sub daemon {
 # The next deadline that is not enforced yet, or NEVER. It looks at each hold only once one has been due.
 sub next_deadline {
     my ($now) = @_;
-    return $base > $all_enforced ? $base : NEVER if !$is_listed;
     my $next = due_at($latest, $after_base);
     return $next if $next > $now;
     $next = NEVER;
@@ -142,16 +136,6 @@ sub next_deadline {
         $next = $due if $due < $next;
     }
     return $next;
-}
-
-# Takes the one deadline of an earlier release, and returns a test for the resources to kill. Nothing if there
-# are holds.
-sub take_unlisted {
-    my ($now) = @_;
-    return if $is_listed;
-    $all_enforced = $now;
-    my %exempt = map { $_ => 1 } lines("$run/exempt");
-    return sub { !$exempt{ $_[0] } };
 }
 
 # Takes what is due within the lead, each as [RESOURCE, HOW, DEADLINE].

@@ -14,6 +14,7 @@ import org.quorate.state.Failures;
 import org.quorate.state.Mishap;
 import org.quorate.state.SameParameters;
 import org.quorate.state.Warrant;
+import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * Encodes commands for the log. Equal commands have equal bytes. Unknown top-level fields are ignored, and
@@ -56,6 +57,8 @@ public final class CommandCodec {
                 ofLife("node-leaving", node, incarnation, at).done();
             case Command.NodeLeft(var node, var incarnation, var at) ->
                 ofLife("node-left", node, incarnation, at).done();
+            case Command.RaiseLevel(var level, var at) ->
+                fields("raise-level", at).put("level", level).done();
             case Command.TurnOnGraces(var at) -> fields("turn-on-graces", at).done();
             case Command.TermsTaken(var node, var incarnation, var basedOn, var unguarded, var at) ->
                 ofLife("terms-taken", node, incarnation, at).put("basedOn", basedOn)
@@ -199,6 +202,7 @@ public final class CommandCodec {
                 new Command.NodeLeaving(Values.node(in, "node"), Values.incarnation(in, "incarnation"), at);
             case "node-left" ->
                 new Command.NodeLeft(Values.node(in, "node"), Values.incarnation(in, "incarnation"), at);
+            case "raise-level" -> new Command.RaiseLevel(level(in), at);
             case "turn-on-graces" -> new Command.TurnOnGraces(at);
             case "terms-taken" -> new Command.TermsTaken(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), in.whole("basedOn"),
@@ -239,6 +243,16 @@ public final class CommandCodec {
             case "voters-settled" -> new Command.VotersSettled(in.whole("version"), at);
             default -> asked(in, at);
         };
+    }
+
+    /** A higher level has rules that this version would apply wrongly. */
+    static int level(JsonAt in) {
+        int level = in.count("level");
+        if (level != FeatureLevel.NEWEST) {
+            throw in.field("level").wrong("this version knows feature level " + FeatureLevel.NEWEST + ", not "
+                    + level + "; upgrade this node");
+        }
+        return level;
     }
 
     private static Command asked(JsonAt in, Instant at) {

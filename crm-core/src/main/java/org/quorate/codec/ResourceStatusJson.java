@@ -58,8 +58,11 @@ final class ResourceStatusJson {
         var failures = object();
         known.failures().forEach((key, failed) -> failures.put(key,
                 json(failed)));
+        var sequences = object();
+        known.sequences().forEach(sequences::put);
         return object().put("activity", json(known.activity())).putUnlessEmpty("ops", operations.done())
-                .putUnlessEmpty("failures", failures.done()).done();
+                .putUnlessEmpty("failures", failures.done()).putUnlessEmpty("sequences", sequences.done())
+                .done();
     }
 
     private static Json json(Failures failed) {
@@ -144,7 +147,10 @@ final class ResourceStatusJson {
         var failures = new TreeMap<String, Failures>();
         in.maybe("failures").ifPresent(
                 found -> found.names().forEach(key -> failures.put(key, failures(found.field(key)))));
-        return new ResourceOnNode(activity(in.field("activity")), operations, failures);
+        var sequences = new TreeMap<String, Long>();
+        in.maybe("sequences")
+                .ifPresent(found -> found.names().forEach(key -> sequences.put(key, found.whole(key))));
+        return new ResourceOnNode(activity(in.field("activity")), operations, failures, sequences);
     }
 
     private static Failures failures(JsonAt in) {

@@ -29,12 +29,10 @@ import org.quorate.state.Position;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.RecentKeys;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voters;
-import org.quorate.state.ownership.Allowances;
 import org.quorate.state.ownership.FeatureLevel;
-import org.quorate.state.ownership.Freezes;
-import org.quorate.state.ownership.Witnesses;
 
 /**
  * Encodes snapshots of the state. Equal states have equal bytes. Top-level fields of a newer version are
@@ -42,18 +40,10 @@ import org.quorate.state.ownership.Witnesses;
  */
 public final class StateCodec {
 
-    /** The format of a state without graces, which earlier releases read too. */
-    public static final int FORMAT = 1;
-    /** The format of a state with graces. A release that would not wait for them must refuse it. */
-    private static final int FORMAT_OF_GRACES = 2;
-    /** The format of a pair, and of a log that one voter has continued alone. */
-    private static final int FORMAT_OF_PAIRS = 3;
-    /** The format of a state in which a node has more time than the isolation budget. */
-    private static final int FORMAT_OF_ALLOWANCES = 4;
-    /** The format of a state in which a node has reported about a witness. */
-    private static final int FORMAT_OF_WITNESSES = 5;
-    /** The format of a state that needs {@code FeatureLevel.EVIDENCE}. */
-    private static final int FORMAT_OF_EVIDENCE = 6;
+    /** The format that is written. All earlier ones are read. */
+    private static final int FORMAT = 7;
+    /** The format until the feature level is raised, because a node of the last release may get the state. */
+    private static final int FORMAT_OF_LAST_RELEASE = 5;
 
     private static final Set<String> KNOWN = Set.of("format", "position", "cib", "nodes", "resources",
             "progress",
@@ -103,10 +93,13 @@ public final class StateCodec {
                 new Json.Later(() -> ResourceStatusJson.json(status))));
         var position = object().put("index", state.position().index())
                 .put("relevant", state.position().relevant());
-        if (state.hasGraces()) {
-            position.put("gracesSince", state.position().gracesSince());
+        boolean isNewest = FeatureLevel.isNewest(state);
+        if (isNewest) {
+            position.put("level", state.position().level());
+        } else if (state.position().level() > Position.FIRST_LEVEL) {
+            position.put("gracesSince", 1);
         }
-        return object().put("format", format(state))
+        return object().put("format", isNewest ? FORMAT : FORMAT_OF_LAST_RELEASE)
                 .put("position", position.done())
                 .put("cib", json(state.cib())).put("nodes", nodes.done()).put("resources", resources.done())
                 .put("progress", TransitionJson.json(state.progress()))
@@ -115,22 +108,6 @@ public final class StateCodec {
                 .putUnlessEmpty("voters", VotersJson.json(state.voters()))
                 .putUnlessEmpty("access", AccessJson.json(state.cib().access()))
                 .putUnlessEmpty("evidence", EvidenceJson.json(state.evidence()));
-    }
-
-    private static int format(ClusterState state) {
-        if (FeatureLevel.isEvidenceStored(state)) {
-            return FORMAT_OF_EVIDENCE;
-        }
-        if (Witnesses.areInUse(state)) {
-            return FORMAT_OF_WITNESSES;
-        }
-        if (Allowances.areInUse(state) || Freezes.areInUse(state)) {
-            return FORMAT_OF_ALLOWANCES;
-        }
-        if (state.voters().isBeyondGraces()) {
-            return FORMAT_OF_PAIRS;
-        }
-        return state.hasGraces() ? FORMAT_OF_GRACES : FORMAT;
     }
 
     private static Json json(VersionedConfiguration cib) {
@@ -181,7 +158,7 @@ public final class StateCodec {
         var position = in.field("position");
         var state = new ClusterState(
                 new Position(position.whole("index"), position.whole("relevant"),
-                        position.whole("gracesSince", 0)),
+                        level(position)),
                 cib(in.field("cib"), history, in.maybe("access").map(AccessJson::access).orElse(Access.NONE)),
                 nodes, resources,
                 TransitionJson.progress(in.field("progress")),
@@ -192,11 +169,17 @@ public final class StateCodec {
         return new Snapshot(state, extras(in));
     }
 
+    /** Earlier formats tell only whether graces are on, by the index of the entry that did it. */
+    private static int level(JsonAt position) {
+        if (position.has("level")) {
+            return CommandCodec.level(position);
+        }
+        return position.whole("gracesSince", 0) > 0 ? RuleChange.GRACES.level() : Position.FIRST_LEVEL;
+    }
+
     private static void checkFormat(JsonAt format) {
-        if (format.whole() < FORMAT || format.whole() > FORMAT_OF_EVIDENCE) {
-            throw format
-                    .wrong("this version reads format " + FORMAT + " to " + FORMAT_OF_EVIDENCE + ", not "
-                            + format.whole());
+        if (format.whole() < 1 || format.whole() > FORMAT) {
+            throw format.wrong("this version reads format 1 to " + FORMAT + ", not " + format.whole());
         }
     }
 

@@ -12,7 +12,7 @@ final class PauseNote {
 
     /** Empty if nothing would be paused on this node anyway. */
     static Optional<String> of(ClusterState state, NodeName self, String obstacle) {
-        return state.hasGraces() && state.resourceNodes().contains(self)
+        return state.resourceNodes().contains(self)
                 && state.configuration().instances().stream().anyMatch(KillableAgents::isPausable)
                         ? Optional.of(self + " cannot pause resources, because " + obstacle
                                 + ": it stops them when it loses the others")

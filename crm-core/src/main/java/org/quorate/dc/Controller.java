@@ -12,10 +12,9 @@ import org.quorate.membership.Leadership;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Request;
-import org.quorate.state.ownership.Graces;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.transition.Readiness;
 
 /**
@@ -81,24 +80,6 @@ public final class Controller {
         return new Step(step.state().decided(step.state().considered(), soonest),
                 step.effects().stream().map(effect -> effect instanceof DcEffect.WakeAt(var when)
                         && when.isBefore(soonest) ? new DcEffect.WakeAt(soonest) : effect).toList());
-    }
-
-    /**
-     * Withdraws a decision that actions have {@linkplain InFlight#overtaken overtaken} while it was made. A
-     * log without graces would adopt it, because an earlier release may have to replay that log.
-     *
-     * @param newest the state at the end of the decision
-     */
-    public static Step unlessOvertaken(Step step, ClusterState newest, Instant now) {
-        for (var effect : step.effects()) {
-            if (effect instanceof DcEffect.Propose(var number, Command.AdoptTransition adopt)
-                    && !newest.hasGraces()
-                    && !InFlight.overtaken(newest.progress(), adopt.transition()).isEmpty()) {
-                return new Step(step.state().withCluster(newest).answered(number)
-                        .decided(Considered.NOTHING, now), List.of(new DcEffect.WakeAt(now)));
-            }
-        }
-        return step;
     }
 
     /**
@@ -218,10 +199,13 @@ public final class Controller {
             return new Step(state, List.of());
         }
         var cluster = state.cluster();
-        if (Graces.areDue(cluster)) {
+        if (FeatureLevel.isDue(cluster)) {
             var number = state.lastNumber() + 1;
             return new Step(state.proposed(number),
-                    List.of(new DcEffect.Propose(number, new Command.TurnOnGraces(now))));
+                    List.of(new DcEffect.Propose(number, new Command.RaiseLevel(FeatureLevel.NEWEST, now))));
+        }
+        if (!FeatureLevel.allowsActions(cluster)) {
+            return new Step(state, List.of());
         }
         var decision = Scheduler.schedule(cluster, now);
         var considered = state.decided(Considered.of(cluster), notSoonerThan(now, decision.nextLook()));

@@ -17,9 +17,8 @@ final class FailureExpiry {
 
     private FailureExpiry() {}
 
-    /** It waits for graces, because the first release does not know the command. */
     static Optional<Command> next(ClusterState cluster, Decision decision, Instant now) {
-        if (!cluster.hasGraces() || !Readiness.isComplete(cluster.progress())) {
+        if (!Readiness.isComplete(cluster.progress())) {
             return Optional.empty();
         }
         long index = cluster.position().index();

@@ -71,6 +71,7 @@ public final class EntryEvents {
             case Command.NodeRestarting(var node, _, var window, _) -> node(node,
                     "restarts its daemon while its resources keep running; it has " + Durations.text(window));
             case Command.NodeLeft(var node, _, _) -> node(node, "left");
+            case Command.RaiseLevel(var level, _) -> routine("every node knows feature level " + level);
             case Command.TurnOnGraces _ -> routine("graces are on" + by());
             case Command.TermsTaken taken -> routine("node " + taken.node() + " has taken its terms"
                     + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));

@@ -11,6 +11,7 @@ import org.quorate.node.LocalState.Phase;
 import org.quorate.node.isolation.Hold;
 import org.quorate.state.OpRecord;
 import org.quorate.state.ownership.Claims;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
@@ -28,7 +29,8 @@ final class ActionStarter {
     private ActionStarter() {}
 
     static void advance(NodeStep step) {
-        if (!(step.state.phase() instanceof Phase.In(var mine, _))) {
+        if (!(step.state.phase() instanceof Phase.In(var mine, _))
+                || !FeatureLevel.allowsActions(step.cluster())) {
             return;
         }
 
@@ -135,39 +137,29 @@ final class ActionStarter {
     /**
      * Whether a ready action may start now.
      * <ul>
-     * <li>With graces every action waits for a lease, and none disturbs a pause or a release.
+     * <li>Every action waits for a lease, and none disturbs a pause or a release.
      * <li>A stop or demote waits for a running promote.
      * <li>A stop or probe waits while a lost node may still migrate the resource here.
      * <li>A claim of an at-most-one resource waits for the lease rules, and a promotion for its terms.
-     * <li>A probe waits for a lease. This incarnation will own what it finds, and must release that when the
-     * lease ends.
      * </ul>
      */
     private static boolean mayRun(NodeStep step, Action action, Run run) {
-        // An instance whose promotion is adopted has its deadline from its start on.
-        boolean needsLease = step.cluster().hasGraces() || (run.isStart()
-                && step.cluster().resource(run.resource())
-                        .owners().stream().anyMatch(owner -> owner.is(step.self(), step.mine()))
-                && Claims.isExclusive(step.cluster(), run.resource()));
-        if ((needsLease && !step.holdsLease())
+        if (!step.holdsLease()
                 || step.holds().of(run.resource()).filter(hold -> !isAllowedBy(hold, run)).isPresent()) {
             return false;
         }
 
         if (run.isProbe()) {
-            return step.holdsLease() && !isBeingPromoted(step, run.resource())
+            return !isBeingPromoted(step, run.resource())
                     && !Reunion.holdsBack(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
         }
         if (run.bringsDown()) {
             return !isBeingPromoted(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
         }
-        if (run.task() == Task.MIGRATE_TO) {
-            return step.holdsLease();
-        }
-        if (!isGated(step, run)) {
+        if (!Claims.isExclusiveClaim(step.cluster(), run)) {
             return true;
         }
-        return step.holdsLease() && TakeoverGate.isFree(step, action, run)
+        return TakeoverGate.isFree(step, action, run)
                 && (run.task() != Task.PROMOTE || TermsConfirmation.allowsPromotion(step, run.resource()));
     }
 
@@ -196,10 +188,6 @@ final class ActionStarter {
             case USUAL -> MOST_BEGUN;
             case BACKGROUND -> MOST_BEGUN / 4;
         };
-    }
-
-    private static boolean isGated(NodeStep step, Run run) {
-        return Claims.isExclusiveClaim(step.cluster(), run);
     }
 
     /** A running promote could undo a demote, or make a probe's result wrong. So both wait for it to end. */

@@ -37,9 +37,7 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return Optional.ofNullable(all.get(id));
     }
 
-    /**
-     * The base is left out unless a deadline needs it, because an earlier release would kill at that time.
-     */
+    /** The base is left out unless a deadline needs it, so that a renewal need not wake the guardian. */
     GuardOrders orders() {
         boolean isNeeded = all.values().stream()
                 .anyMatch(hold -> hold.followsLease() && hold.guard().hasDeadline());

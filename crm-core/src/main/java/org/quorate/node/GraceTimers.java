@@ -61,7 +61,7 @@ public record GraceTimers(long index, SortedMap<NodeName, Timer> timers, Optiona
 
     static void advance(NodeStep step) {
         interrupt(step);
-        if (!step.cluster().hasGraces() || !step.holdsLease()) {
+        if (!step.holdsLease()) {
             return;
         }
         long index = step.cluster().position().index();

@@ -1,6 +1,5 @@
 package org.quorate.node;
 
-import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -77,12 +76,12 @@ final class HoldEffects {
         var changes = HoldUpdates.changes(step, holds, Event.RELEASE);
         step.holds().runningOn().forEach((action, run) -> {
             var hold = holds.get(run.resource());
-            if (step.cluster().hasGraces() && !run.bringsDown() && hold != null
+            if (!run.bringsDown() && hold != null
                     && hold.guard().hasDeadline()) {
                 step.add(new NodeEffect.KillAction(action));
             }
         });
-        byDeadline(step, changes).forEach((deadline, together) -> {
+        byDeadline(changes).forEach((deadline, together) -> {
             var plan = IsolationPlan.of(defining.cluster().configuration(), together, extent,
                     (id, task) -> Calls.outsideTransition(defining, id, task));
             if (!plan.chains().isEmpty()) {
@@ -93,8 +92,8 @@ final class HoldEffects {
         step.hold(step.holds().after(changes));
     }
 
-    /** Resources with the same deadline stop in order. Without graces all have the earliest one. */
-    private static Map<Long, SortedMap<ResourceId, Hold>> byDeadline(NodeStep step,
+    /** Resources with the same deadline stop in order.  */
+    private static Map<Long, SortedMap<ResourceId, Hold>> byDeadline(
             SortedMap<ResourceId, Next> changes) {
         var groups = new TreeMap<Long, SortedMap<ResourceId, Hold>>();
         changes.forEach((id, next) -> {
@@ -102,13 +101,6 @@ final class HoldEffects {
                 groups.computeIfAbsent(killAt, _ -> new TreeMap<>()).put(id, next.hold().orElseThrow());
             }
         });
-        if (step.cluster().hasGraces() || groups.isEmpty()) {
-            return Collections.unmodifiableMap(groups);
-        }
-        var all = new TreeMap<ResourceId, Hold>();
-        groups.values().forEach(all::putAll);
-        long earliest = groups.firstKey();
-        return Map.of(earliest == Hold.NEVER ? step.times().stopDeadline(step.now.bootNanos()) : earliest,
-                all);
+        return groups;
     }
 }

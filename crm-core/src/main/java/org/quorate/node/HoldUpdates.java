@@ -21,7 +21,6 @@ import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.node.isolation.HoldMachine.Input;
 import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.node.isolation.HoldRule;
-import org.quorate.node.isolation.Inheritance;
 import org.quorate.node.isolation.LogVerdict;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
@@ -37,11 +36,8 @@ final class HoldUpdates {
             return;
         }
         if (step.takeChange()) {
-            var rule = new HoldRule(step.state.holdings(), step.state.self().traits(), unpausable(step));
-            if (step.state.self().inheritance() instanceof Inheritance.Unlisted(var deadline)) {
-                inherit(step, new GuardOrders(GuardOrders.NO_BASE, rule.unlisted(deadline)), Set.of());
-            }
-            followLog(step, rule);
+            followLog(step,
+                    new HoldRule(step.state.holdings(), step.state.self().traits(), unpausable(step)));
         }
         var lease = step.state.lease();
         if (lease.mine().equals(step.mine()) && lease.untilBootNanos() != Long.MIN_VALUE) {
@@ -177,13 +173,11 @@ final class HoldUpdates {
 
     /** Takes over the holds of the previous daemon, in this daemon's first step. */
     static void inherit(NodeStep step) {
-        if (step.state.self().inheritance() instanceof Inheritance.Listed(var orders, var paused)
-                && !orders.holds().isEmpty()) {
-            inherit(step, orders, paused);
+        var orders = step.state.self().inheritance().orders();
+        if (orders.holds().isEmpty()) {
+            return;
         }
-    }
-
-    private static void inherit(NodeStep step, GuardOrders orders, Set<ResourceId> paused) {
+        var paused = step.state.self().inheritance().paused();
         var now = moment(step, orders.base());
         var changes = new TreeMap<ResourceId, Next>();
         orders.holds().forEach((id, written) -> changes.put(id, HoldMachine.next(written,

@@ -42,22 +42,19 @@ final class IsolationPhase {
                                 .activity() instanceof Activity.Failing));
     }
 
-    /** The node was declared lost. With graces it keeps its holds, and asks for them as a new incarnation. */
+    /** The node was declared lost. It keeps its holds, and asks for them as a new incarnation. */
     static void lost(NodeStep step, String why) {
         if (!(step.state.phase() instanceof Phase.In(_, var intent))) {
             return;
         }
         endIncarnation(step);
-        var holds = step.cluster().hasGraces() ? new TreeMap<ResourceId, Hold>() : stoppable(step);
-        step.say((step.cluster().hasGraces() ? "rejoining" : "isolating") + " resources="
-                + step.holds().all().keySet() + " why=\"" + why + "\"");
-        step.state = step.state.withPhase(rejoining(step, intent, holds.keySet()));
-        HoldEffects.stop(step, holds.keySet(), Extent.EVERYTHING, step.state);
+        step.say("rejoining resources=" + step.holds().all().keySet() + " why=\"" + why + "\"");
+        step.state = step.state.withPhase(rejoining(step, intent, Set.of()));
     }
 
     /** A node that has something to ask for does not wait. */
     private static Phase rejoining(NodeStep step, LocalState.Intent intent, Set<ResourceId> released) {
-        boolean keepsSomething = step.cluster().hasGraces() && step.holds().all().entrySet().stream()
+        boolean keepsSomething = step.holds().all().entrySet().stream()
                 .anyMatch(one -> !released.contains(one.getKey()) && !one.getValue().stage().isEnding());
         long now = step.now.bootNanos();
         return new Phase.Joining(Incarnation.NONE,
@@ -85,12 +82,12 @@ final class IsolationPhase {
         return holds;
     }
 
-    /** With graces an operation runs on, and the next incarnation's probe waits behind it. */
+    /** An operation runs on, and the next incarnation's probe waits behind it. */
     private static void endIncarnation(NodeStep step) {
         HoldUpdates.holdOver(step);
         var operations = step.begun();
         step.state.actions().begun().stream()
-                .filter(action -> !step.cluster().hasGraces() || !operations.containsKey(action))
+                .filter(action -> !operations.containsKey(action))
                 .forEach(action -> step.add(new NodeEffect.KillAction(action)));
         step.state.monitors().keySet().forEach(ticket -> step.add(new NodeEffect.CancelMonitor(ticket)));
         step.state.actions().questions().values()

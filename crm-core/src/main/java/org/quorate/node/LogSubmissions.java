@@ -15,7 +15,6 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.ActionId;
 
 /** Orders, batches and retries the commands that this node submits to the log. */
@@ -52,17 +51,12 @@ final class LogSubmissions {
     }
 
     private static boolean isBusy(NodeStep step) {
-        return (Gathering.hasBacklog(step.state) || step.state.outbox().resultsOffered() >= MOST_PENDING)
-                && mayBatch(step);
+        return Gathering.hasBacklog(step.state) || step.state.outbox().resultsOffered() >= MOST_PENDING;
     }
 
     private static boolean isBehindAnother(NodeStep step, Optional<ResourceId> resource) {
         return step.state.outbox().open().values().stream().flatMap(submit -> results(submit.command()))
                 .anyMatch(earlier -> resource(step, earlier).equals(resource));
-    }
-
-    private static boolean mayBatch(NodeStep step) {
-        return FeatureLevel.of(step.cluster()) >= FeatureLevel.RESULTS_TOGETHER;
     }
 
     private static Stream<Command.ActionResult> results(Command command) {
@@ -81,19 +75,13 @@ final class LogSubmissions {
     /** Submits the results that no longer wait for an earlier one, as a batch if there are several. */
     static void release(NodeStep step) {
         var outbox = step.state.outbox();
-        if (outbox.held().isEmpty()) {
+        if (outbox.held().isEmpty() || outbox.resultsOffered() >= MOST_PENDING) {
             return;
         }
-        boolean together = mayBatch(step);
-        if (together && outbox.resultsOffered() >= MOST_PENDING) {
-            return;
-        }
-        var ready = ready(step, together);
-        if (!together || ready.size() == 1) {
-            for (var submit : ready) {
-                step.state = step.state.withOutbox(step.state.outbox().released(submit.number()));
-                step.add(submit);
-            }
+        var ready = ready(step);
+        if (ready.size() == 1) {
+            step.state = step.state.withOutbox(outbox.released(ready.getFirst().number()));
+            step.add(ready.getFirst());
         } else if (!ready.isEmpty()) {
             ready.forEach(submit -> step.state = step.state
                     .withOutbox(step.state.outbox().without(submit.number())));
@@ -103,7 +91,7 @@ final class LogSubmissions {
     }
 
     /** A batch may have several results of one resource, because it keeps their order. */
-    private static List<NodeEffect.Submit> ready(NodeStep step, boolean together) {
+    private static List<NodeEffect.Submit> ready(NodeStep step) {
         var outbox = step.state.outbox();
         var told = new HashSet<ResourceId>();
         outbox.open().values().stream().filter(submit -> !outbox.held().contains(submit.number()))
@@ -113,11 +101,11 @@ final class LogSubmissions {
         for (var number : outbox.held()) {
             var submit = Objects.requireNonNull(outbox.open().get(number));
             boolean isFree = results(submit.command()).flatMap(result -> resource(step, result).stream())
-                    .allMatch(resource -> together ? !told.contains(resource) : told.add(resource));
+                    .noneMatch(told::contains);
             if (isFree) {
                 ready.add(submit);
             }
-            if (together && ready.size() == MOST_PER_BATCH) {
+            if (ready.size() == MOST_PER_BATCH) {
                 break;
             }
         }

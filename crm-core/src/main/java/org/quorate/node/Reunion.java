@@ -42,7 +42,7 @@ final class Reunion {
     static boolean holdsBack(NodeStep step, ResourceId id) {
         var cluster = step.cluster();
         var own = cluster.nodes().get(step.self());
-        if (own == null || !cluster.hasGraces() || !Stopgaps.isAtLeastOne(cluster.configuration(), id)
+        if (own == null || !Stopgaps.isAtLeastOne(cluster.configuration(), id)
                 || Stopgaps.dataNodes(cluster).size() != 2) {
             return false;
         }

@@ -31,7 +31,7 @@ final class TermsConfirmation {
     static void advance(NodeStep step) {
         long index = step.cluster().position().index();
         var examined = step.holds().examined();
-        if (!step.cluster().hasGraces() || !step.holdsLease() || examined instanceof Examination.Asked
+        if (!step.holdsLease() || examined instanceof Examination.Asked
                 || examined.covers(index)
                 || step.state.outbox().open().values().stream()
                         .anyMatch(submit -> submit.command() instanceof Command.TermsTaken)) {
@@ -97,8 +97,7 @@ final class TermsConfirmation {
     private static boolean isPromotionUnproved(NodeStep step, ResourceId id, Hold hold) {
         boolean isOfPromotion = hold.holding() == Hold.Holding.PROMOTION
                 || hold.holding() == Hold.Holding.PROMOTED_INSTANCE;
-        return isOfPromotion && hold.guard() == Guard.STOP && !hold.isHeldOver() && step.cluster().hasGraces()
-                && mayHaveProcess(step, id)
+        return isOfPromotion && hold.guard() == Guard.STOP && !hold.isHeldOver() && mayHaveProcess(step, id)
                 && step.cluster().resource(id).owners().stream()
                         .filter(owner -> owner.is(step.self(), step.mine()))
                         .map(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
@@ -143,7 +142,7 @@ final class TermsConfirmation {
     }
 
     static void escaped(NodeStep step, ResourceId id) {
-        if (step.cluster().hasGraces() && step.state.phase() instanceof LocalState.Phase.In) {
+        if (step.state.phase() instanceof LocalState.Phase.In) {
             submit(step, BEFORE_ANY_TERMS, Set.of(id));
         }
     }

@@ -18,7 +18,7 @@ final class Unreported {
 
     /** @param before the state before this step, which may still have the definitions */
     static void stopDeleted(NodeStep step, LocalState before) {
-        if (!(step.state.phase() instanceof LocalState.Phase.In) || !step.cluster().hasGraces()) {
+        if (!(step.state.phase() instanceof LocalState.Phase.In)) {
             return;
         }
         var deleted = new TreeMap<ResourceId, Hold>();

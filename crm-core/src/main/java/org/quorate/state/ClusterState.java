@@ -23,7 +23,7 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         SortedMap<ResourceId, ResourceStatus> resources, Progress progress, Observations observed,
         RecentKeys keys, Voters voters) {
 
-    public static final ClusterState EMPTY = new ClusterState(new Position(0, 0),
+    public static final ClusterState EMPTY = new ClusterState(new Position(0, 0, Position.FIRST_LEVEL),
             VersionedConfiguration.EMPTY,
             new TreeMap<>(), new TreeMap<>(), Progress.NONE, Observations.NONE, RecentKeys.NONE, Voters.NONE);
 
@@ -38,11 +38,6 @@ public record ClusterState(Position position, VersionedConfiguration cib,
 
     public Evidence evidence() {
         return observed.evidence();
-    }
-
-    /** Whether owners have terms with graces. Daemons below {@code FeatureLevel.GRACES} cannot read this. */
-    public boolean hasGraces() {
-        return position.gracesSince() > 0;
     }
 
     public Configuration configuration() {

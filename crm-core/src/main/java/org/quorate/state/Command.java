@@ -34,18 +34,14 @@ public sealed interface Command {
         String key();
     }
 
-    /**
-     * Gives each voter other heartbeat addresses on the links after the first. It needs
-     * {@code FeatureLevel.LINKS}.
-     */
+    /** Gives each voter other heartbeat addresses on the links after the first. */
     record SetLinks(String key, List<Voter> atSetUp, List<Voter> changed, Instant at) implements Asked {}
 
-    /** Changes who may call the API. Nodes below {@code FeatureLevel.ACCESS} cannot read it. */
+    /** Changes who may call the API. */
     record ChangeAccess(String key, Access.Change change, Instant at) implements Asked {}
 
     /**
-     * Has one run of a daemon harm its node for a drill. It changes no state, and needs
-     * {@code FeatureLevel.ACCESS} too.
+     * Has one run of a daemon harm its node for a drill. It changes no state.
      *
      * @param resource empty unless a service is killed
      * @param length of a silence
@@ -57,8 +53,7 @@ public sealed interface Command {
      * Changes the configuration. All edits are applied, or none.
      *
      * @param baseVersion the version that the edits are based on, or -1 for any
-     * @param same parameters whose spelling changes but not their meaning; nodes below
-     *     {@code FeatureLevel.SEALED} do not read it
+     * @param same parameters whose spelling changes but not their meaning
      */
     record EditConfiguration(String key, Instant at, Origin origin, String message, long baseVersion,
             List<ConfigurationEdit> edits, List<SameParameters> same) implements Asked {
@@ -103,7 +98,10 @@ public sealed interface Command {
     /** Nothing runs on the node any more, and its daemon is about to end. */
     record NodeLeft(NodeName node, Incarnation incarnation, Instant at) implements Command {}
 
-    /** Gives owners terms with graces, for good. Nodes below {@code FeatureLevel.GRACES} cannot read it. */
+    /** Stores the feature level, which turns graces on too. No daemon below that level can read it. */
+    record RaiseLevel(int level, Instant at) implements Command {}
+
+    /** Gives owners terms. Only the logs of 0.2.0 and 0.3.0 have it. */
     record TurnOnGraces(Instant at) implements Command {}
 
     /**
@@ -132,16 +130,13 @@ public sealed interface Command {
             Instant at) implements Command {}
 
     /**
-     * Stalls of a node's daemon have ended its lease twice. It needs {@code FeatureLevel.EVIDENCE}.
+     * Stalls of a node's daemon have ended its lease twice.
      *
      * @param needs the failure detection that would outlast the longer stall
      */
     record StallsReported(NodeName node, Duration stall, Duration needs, Instant at) implements Command {}
 
-    /**
-     * A member's delays of a week would have fitted that failure detection; zero takes that back. It needs
-     * {@code FeatureLevel.EVIDENCE}.
-     */
+    /** A member's delays of a week would have fitted that failure detection; zero takes that back. */
     record CalmReported(NodeName node, Incarnation incarnation, Duration fits,
             Instant at) implements Command {}
 
@@ -149,13 +144,11 @@ public sealed interface Command {
     record FreezeAnnounced(NodeName node, Incarnation incarnation, Duration grace,
             Instant at) implements Command {}
 
-    /**
-     * A member submits to the witness, withdraws, or tells of a fault. It needs {@code FeatureLevel.WITNESS}.
-     */
+    /** A member submits to the witness, withdraws, or tells of a fault. */
     record WitnessReported(NodeName node, Incarnation incarnation, WitnessStanding standing,
             Instant at) implements Command {}
 
-    /** What a fence device has said of a member's power. It needs {@code FeatureLevel.EVIDENCE}. */
+    /** What a fence device has said of a member's power. */
     record PlugSeen(Evidence.Plug plug, Instant at) implements Command {}
 
     /** The DC's decision. Refused when anything relevant was committed since {@code basedOn}. */
@@ -166,10 +159,7 @@ public sealed interface Command {
             implements
                 Command {}
 
-    /**
-     * A batch of results from one node, applied in the order in which they occurred. Nodes below
-     * {@code FeatureLevel.RESULTS_TOGETHER} cannot read it.
-     */
+    /** A batch of results from one node, applied in the order in which they occurred. */
     record ActionResults(List<ActionResult> results, Instant at) implements Command {
 
         public ActionResults {
@@ -233,7 +223,7 @@ public sealed interface Command {
     record ClearRequests(String key, ResourceId resource, Instant at) implements Asked {}
 
     /**
-     * Sets a fail count. It needs {@code FeatureLevel.LAYOUTS}.
+     * Sets a fail count.
      *
      * @param operation a name such as {@code monitor}, a key such as {@code monitor_1000}, or empty for all
      */
@@ -264,7 +254,7 @@ public sealed interface Command {
     }
 
     /**
-     * Turns the rules of a pair on. Nodes below {@code FeatureLevel.PAIRS} cannot read it.
+     * Turns the rules of a pair on.
      *
      * @param atSetUp the voters from the settings, used while the log has no voter list
      */
@@ -302,7 +292,7 @@ public sealed interface Command {
 
     /**
      * Asks one daemon process whether its node can make these agent calls. The log only delivers it, and the
-     * state does not change. Nodes below {@code FeatureLevel.LOCKS_AND_INQUIRIES} cannot read it.
+     * state does not change.
      */
     record Inquiry(String id, String life, List<AgentCall> calls, Instant at) implements Command {
 

@@ -5,8 +5,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /**
- * What the cluster has seen that limits its trust in a new boot id or in a fence device's word. It is empty
- * below {@code FeatureLevel.EVIDENCE}.
+ * What the cluster has seen that limits its trust in a new boot id or in a fence device's word.
  *
  * @param formerOwners at most one for each resource and node
  * @param plugs the last finding for each device and node

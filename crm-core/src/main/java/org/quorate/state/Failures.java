@@ -8,8 +8,7 @@ import java.util.Comparator;
  * How often an operation of a resource failed on a node. A count of 1,000,000 is INFINITY.
  *
  * @param last the last failure; it is kept after the stop that recovers from it
- * @param inARow the failures of any operation up to the last, without a time of health between them; 0
- *     without graces
+ * @param inARow the failures of any operation up to the last, without a time of health between them
  */
 public record Failures(int count, OpRecord last, int inARow) {
 

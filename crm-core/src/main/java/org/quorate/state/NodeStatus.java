@@ -72,7 +72,7 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
      * The properties that a node reports when it joins.
      *
      * @param isolation the mechanism that ends its resources when the daemon cannot act
-     * @param featureLevel the level of its version; the cluster works at the lowest
+     * @param featureLevel the highest feature level that its version knows
      * @param boot the boot of its machine in which this daemon runs
      * @param resetTakes the longest time from the last feeding of its watchdog to the reset; zero without a
      *     watchdog

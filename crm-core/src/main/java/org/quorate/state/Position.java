@@ -6,20 +6,22 @@ package org.quorate.state;
  * @param index the last entry applied
  * @param relevant the last entry that can change a decision; a transition computed from an older state is
  *     refused
- * @param gracesSince the entry that turned graces on; 0 while the cluster has the terms of earlier releases
+ * @param level the feature level that the log has stored, which only rises
  */
-public record Position(long index, long relevant, long gracesSince) {
+public record Position(long index, long relevant, int level) {
 
-    /** A position in a log without graces. */
-    public Position(long index, long relevant) {
-        this(index, relevant, 0);
-    }
+    /** The level of a log that has stored none, which is that of the first release. */
+    public static final int FIRST_LEVEL = 1;
 
     public Position at(long newIndex) {
-        return new Position(newIndex, relevant, gracesSince);
+        return new Position(newIndex, relevant, level);
     }
 
     public Position madeRelevant() {
-        return new Position(index, index, gracesSince);
+        return new Position(index, index, level);
+    }
+
+    public Position raisedTo(int higher) {
+        return new Position(index, relevant, Math.max(level, higher));
     }
 }

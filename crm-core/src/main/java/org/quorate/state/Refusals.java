@@ -44,7 +44,8 @@ public final class Refusals {
     public static boolean hadNothingToStop(ClusterState state, Work.Run run, OpRecord result) {
         var status = state.resource(run.resource());
         var known = status.on(run.node());
-        return state.hasGraces() && run.task() == Work.Task.STOP && code(result) == ExitCode.NOT_INSTALLED
+        return RuleChange.GRACES.isInForce(state) && run.task() == Work.Task.STOP
+                && code(result) == ExitCode.NOT_INSTALLED
                 && (known.activity() instanceof Activity.Inactive
                         || (known.activity() instanceof Activity.Failing(_, var key) && key.equals(START)
                                 && startedNothing(known)))

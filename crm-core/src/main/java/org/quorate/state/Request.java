@@ -20,7 +20,7 @@ public sealed interface Request {
 
     /**
      * Keeps a moved resource on its node, whatever other nodes score. It ends when a stronger rule has moved
-     * the resource, or the node is gone. It needs feature level 2.
+     * the resource, or the node is gone.
      */
     record Stay(NodeName on, long asked) implements Request {}
 

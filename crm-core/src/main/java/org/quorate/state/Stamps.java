@@ -108,7 +108,8 @@ public final class Stamps {
         var nodes = each(status.nodes(), known -> new ResourceOnNode(known.activity(),
                 each(known.operations(), result), each(known.failures(),
                         failed -> new Failures(failed.count(), result.apply(failed.last()),
-                                failed.inARow()))));
+                                failed.inARow())),
+                known.sequences()));
         return new ResourceStatus(nodes, status.owners(),
                 status.requests().stream().map(request -> changed(request, restamping)).toList());
     }

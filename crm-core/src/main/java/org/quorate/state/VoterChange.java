@@ -24,7 +24,7 @@ public sealed interface VoterChange {
      * Replaces a voter that has lost its data folder. The old voter is removed. When that has settled, the
      * new one is added with the next number.
      *
-     * @param successor its new name; nodes below {@code FeatureLevel.KEYRING} read only the old one
+     * @param successor its new name
      * @param log its new log address; empty to keep the old one
      * @param heartbeats its new heartbeat addresses; empty to keep the old ones
      */

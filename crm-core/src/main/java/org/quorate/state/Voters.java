@@ -67,11 +67,6 @@ public record Voters(long version, SortedMap<NodeName, Listed> listed, SortedSet
         return areKnown() ? this : atSetUp(ofSettings, at);
     }
 
-    /** Whether only daemons of {@code FeatureLevel.PAIRS} can read this. */
-    public boolean isBeyondGraces() {
-        return hasPairRules || !lineage.equals(Lineage.NONE);
-    }
-
     /** The initial voter list, from the settings. */
     private static Voters atSetUp(Collection<Voter> voters, Instant at) {
         var listed = new TreeMap<NodeName, Listed>();

@@ -65,7 +65,7 @@ class AclsTest {
             """)
     void aRuleCoversWhatItSelects(String rules, String resource, String meta, boolean isAllowed) {
         var configuration = with(rules);
-        var edit = Story.withGraces(1)
+        var edit = Story.ofMembers(1)
                 .edit(new ConfigurationEdit.SetMeta(new ResourceId(resource), meta, "false"));
 
         assertThat(rights(configuration).objection(configuration, edit, AgentXml::selected).isEmpty())

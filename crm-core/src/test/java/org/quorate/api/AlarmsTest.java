@@ -72,7 +72,7 @@ class AlarmsTest {
 
     @Test
     void aResourceStaysBlockedWhileItsNodesFencingIsTriedAgainAndAgain() {
-        var story = Story.ofUpgraded(3).crm("property fencing-max-attempts=1",
+        var story = Story.ofMembers(3).crm("property fencing-max-attempts=1",
                 "primitive power stonith:fence_lab params pcmk_host_list=n3",
                 "primitive db ocf:quorate:Dummy meta isolation=fence", "location there db 9: n3");
         Settling.settle(story, run -> run.expected().number());

@@ -49,7 +49,9 @@ import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Position;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.Story;
 import org.quorate.state.Voter;
 import org.quorate.state.Warrant;
 import org.quorate.state.apply.Apply;
@@ -89,7 +91,16 @@ public final class FakeControl implements ClusterControl {
                     NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST),
                     Instant.EPOCH));
         }
+        apply(new Command.RaiseLevel(FeatureLevel.NEWEST, Instant.EPOCH));
+    }
+
+    /** Makes this a cluster of the last release, in which that further node is not upgraded yet. */
+    public synchronized void beInARollingUpgrade(NodeName old) {
+        var position = state.position();
+        state = state.withPosition(new Position(position.index(), position.relevant(), Position.FIRST_LEVEL));
         apply(new Command.TurnOnGraces(Instant.EPOCH));
+        apply(new Command.NodeJoined(old, new Incarnation(1), "life of " + old,
+                Story.traitsAt(FeatureLevel.NEWEST - 1), Instant.EPOCH));
     }
 
     /** Simulates a loss of quorum. */

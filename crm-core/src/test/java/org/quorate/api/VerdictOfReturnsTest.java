@@ -64,10 +64,10 @@ class VerdictOfReturnsTest {
 
     @Test
     void anAddressIsNotHealthyWhileANodeThatHasReturnedMayHaveItToo() {
-        var story = Story.withGraces(2);
+        var story = Story.ofMembers(2);
         story.delete("db");
         story.configure(Story.primitive("vip", "exclusivity", "at-least-one")).started("n1", 1, "vip");
-        story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        story.apply(Story.joined("n2", 2, Story.TRAITS));
         story.adopt(Story.fresh(Story.probe("n2", 2, "vip")));
         control.change(_ -> story.state());
 
@@ -77,7 +77,7 @@ class VerdictOfReturnsTest {
     @ParameterizedTest
     @CsvSource({"Started, db is stopping on n1", "Stopped, ''"})
     void aServiceThatShouldRunIsNotHealthyOnceItsStopHasBegun(String role, String problem) {
-        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
+        var story = Story.ofMembers(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
                 .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 0)
                 .crm("primitive db ocf:quorate:Dummy meta target-role=" + role);
         story.adopt(Story.fresh(Story.stop("n1", 1, "db")));
@@ -87,7 +87,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void aPromotedInstanceIsNotHealthyOnceItsDemotionHasBegun() {
-        var story = Story.withGraces(2);
+        var story = Story.ofMembers(2);
         story.delete("db");
         story.crm("primitive disk ocf:quorate:Stateful", "clone disks disk meta promotable=true clone-max=1")
                 .ran(Story.probe("n2", 1, "disk"), 7).ran(Story.probe("n1", 1, "disk"), 7)
@@ -101,7 +101,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void aPromotedInstanceIsNotHealthyUntilItsMonitorHasRun() {
-        var story = Story.withGraces(2);
+        var story = Story.ofMembers(2);
         story.delete("db");
         story.crm("primitive disk ocf:quorate:Stateful op monitor interval=10s role=Promoted",
                 "clone disks disk meta promotable=true clone-max=1")
@@ -115,7 +115,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void aMonitorThatReportsDegradedIsNoFailure() {
-        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
+        var story = Story.ofMembers(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
                 .ran(Story.start("n1", 1, "db"), 0).ran(Story.monitor("n1", 1, "db"), 190);
 
         assertThat(verdictOn(story)).extracting(Assessment::level, Assessment::reasons)
@@ -130,7 +130,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void whatAProbeHasFoundIsNotHealthyUntilItsMonitorHasRun() {
-        var story = Story.withGraces(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
+        var story = Story.ofMembers(2).ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
 
         assertThat(verdictOn(story)).extracting(Assessment::level, Assessment::reasons)
                 .containsExactly(Level.DEGRADED, List.of("db is degraded"));
@@ -147,7 +147,7 @@ class VerdictOfReturnsTest {
     @ParameterizedTest
     @CsvSource({"0s, 29, OK", "0s, 31, DEGRADED", "60s, 89, OK", "60s, 91, DEGRADED"})
     void aStartVouchesOnlyAsLongAsAMonitorWouldNeedToNoticeAFailure(String delay, int seconds, Level level) {
-        var story = Story.withGraces(2)
+        var story = Story.ofMembers(2)
                 .crm("primitive db ocf:quorate:Dummy op monitor interval=10s timeout=20s start-delay="
                         + delay)
                 .ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 7)
@@ -161,7 +161,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void aResourceWhoseMonitorIsTurnedOffIsNotCalledHealthy() {
-        var story = Story.withGraces(2)
+        var story = Story.ofMembers(2)
                 .crm("primitive db ocf:quorate:Dummy op monitor interval=10s enabled=false")
                 .ran(Story.probe("n2", 1, "db"), 7).ran(Story.probe("n1", 1, "db"), 0);
 
@@ -170,7 +170,7 @@ class VerdictOfReturnsTest {
 
     @Test
     void dataInADangerThatNobodyHasChosenIsNotOk() {
-        var story = Story.withGraces(2).crm("primitive server ocf:heartbeat:redis",
+        var story = Story.ofMembers(2).crm("primitive server ocf:heartbeat:redis",
                 "clone cache server meta promotable=true");
         control.change(_ -> story.state());
 

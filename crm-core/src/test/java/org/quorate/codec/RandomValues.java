@@ -42,6 +42,7 @@ import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.SameParameters;
 import org.quorate.state.Terms;
 import org.quorate.state.VersionedConfiguration;
@@ -52,6 +53,7 @@ import org.quorate.state.Warrant;
 import org.quorate.state.WatchdogKind;
 import org.quorate.state.WitnessStanding;
 import org.quorate.state.WitnessTerms;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Reason;
@@ -76,7 +78,8 @@ final class RandomValues {
     }
 
     ClusterState state() {
-        return new ClusterState(new Position(number(), number(), random.nextInt(2)),
+        return new ClusterState(new Position(number(), number(),
+                one(new Integer[]{Position.FIRST_LEVEL, RuleChange.GRACES.level(), FeatureLevel.NEWEST})),
                 new VersionedConfiguration(number(), configuration(), some(this::change),
                         some(this::primitive), Access.NONE),
                 map(this::node, this::nodeStatus), map(this::id, this::resourceStatus),
@@ -119,6 +122,7 @@ final class RandomValues {
             case 1 -> new Command.NodeJoined(node(), incarnation(), text(), traits(), instant());
             case 2 -> one(new Command[]{new Command.NodeLost(node(), incarnation(), text(), instant()),
                     new Command.TurnOnGraces(instant()),
+                    new Command.RaiseLevel(FeatureLevel.NEWEST, instant()),
                     new Command.TermsTaken(node(), incarnation(), number(), some(this::id), instant()),
                     new Command.AllowanceAsked(node(), incarnation(), duration(), instant()),
                     new Command.StallsReported(node(), duration(), duration(), instant()),
@@ -232,10 +236,14 @@ final class RandomValues {
     }
 
     private ResourceOnNode onNode() {
-        return random.nextInt(3) == 0
-                ? ResourceOnNode.UNKNOWN.withActivity(activity())
-                : new ResourceOnNode(activity(), map(this::text, this::opRecord),
-                        map(this::text, () -> new Failures(7, opRecord(), random.nextInt(3))));
+        if (random.nextInt(3) == 0) {
+            return ResourceOnNode.UNKNOWN.withActivity(activity());
+        }
+        var operations = map(this::text, this::opRecord);
+        var sequences = new TreeMap<String, Long>();
+        operations.keySet().stream().limit(1).forEach(key -> sequences.put(key, number()));
+        return new ResourceOnNode(activity(), operations,
+                map(this::text, () -> new Failures(7, opRecord(), random.nextInt(3))), sequences);
     }
 
     private Activity activity() {

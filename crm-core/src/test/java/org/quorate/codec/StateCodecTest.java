@@ -47,9 +47,9 @@ class StateCodecTest {
 
     @Test
     void refusesAFormatItDoesNotKnow() {
-        assertThatThrownBy(() -> StateCodec.decode("{\"format\":7}".getBytes(UTF_8)))
+        assertThatThrownBy(() -> StateCodec.decode("{\"format\":8}".getBytes(UTF_8)))
                 .isInstanceOf(CodecException.class)
-                .hasMessage("format: this version reads format 1 to 6, not 7");
+                .hasMessage("format: this version reads format 1 to 7, not 8");
     }
 
     @Test

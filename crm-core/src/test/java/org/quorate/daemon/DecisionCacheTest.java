@@ -13,7 +13,7 @@ class DecisionCacheTest {
     @Test
     void aResourceIsNotCalledBlockedDuringTheTransitionThatStartsIt() {
         var cache = new DecisionCache(new AtomicLong()::incrementAndGet);
-        var story = Story.ofUpgraded(3).configure(Story.primitive("data", "isolation", "fence"))
+        var story = Story.ofMembers(3).configure(Story.primitive("data", "isolation", "fence"))
                 .started("n1", 1, "data");
         story.delete("db");
         story.apply(Story.lost("n1", 1));

@@ -9,7 +9,6 @@ import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -165,6 +164,20 @@ class ControllerTest extends ControllerFixture {
     }
 
     @Test
+    void plansNothingWithoutGracesAndRaisesTheLevelWhenTheLastNodeHasArrived() {
+        var old = Story.ofEarlier(1, 2);
+        old.apply(Story.joined("n1", 2));
+        tell(new DcEvent.Applied(old.state()));
+        lead();
+        assertThat(proposals()).isEmpty();
+
+        old.apply(Story.joined("n2", 2));
+        tell(new DcEvent.Applied(old.state()));
+
+        assertThat(proposal().command()).isInstanceOf(Command.RaiseLevel.class);
+    }
+
+    @Test
     void ignoresAnAnswerFromAnEarlierTerm() {
         applied();
         lead();
@@ -268,20 +281,5 @@ class ControllerTest extends ControllerFixture {
         assertThat(Scheduler.schedule(alone.state(), NOON.plusSeconds(29)).transition().actions()).isEmpty();
         assertThat(Scheduler.schedule(alone.state(), NOON.plusSeconds(31)).transition().actions())
                 .isNotEmpty();
-    }
-
-    /** A log without graces would adopt it, although it leaves out a start that has run. */
-    @Test
-    void withdrawsADecisionThatActionsHaveOvertaken() {
-        story.started("n1", 1, "db").adopt(Story.fresh(Story.stop("n1", 1, "db")),
-                Story.fresh(Story.start("n2", 1, "db"), 1));
-        var decided = new Controller.Step(dc,
-                List.of(new DcEffect.Propose(1, story.next(Story.carried(story.action(1))))));
-
-        story.ended(1, 0);
-        assertThat(Controller.unlessOvertaken(decided, story.state(), NOON)).isEqualTo(decided);
-        story.ended(2, 0);
-        assertThat(Controller.unlessOvertaken(decided, story.state(), NOON).effects())
-                .containsExactly(new DcEffect.WakeAt(NOON));
     }
 }

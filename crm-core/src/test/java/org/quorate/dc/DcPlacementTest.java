@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Tests when the DC hands leadership to a node without resources. */
 class DcPlacementTest extends ControllerFixture {
@@ -75,7 +76,9 @@ class DcPlacementTest extends ControllerFixture {
     @Test
     void prefersADataNodeToTheArbiter() {
         story.apply(new Command.NodeJoined(n("a1"), i(1), "life",
-                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
+                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE,
+                        FeatureLevel.NEWEST),
+                NOON));
         story.started("n1", 1, "db");
 
         assertThat(DcPlacement.better(DcState.initial(n("n1")).withCluster(story.state()))).contains(n("n2"));

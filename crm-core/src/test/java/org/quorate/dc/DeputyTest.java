@@ -24,7 +24,9 @@ class DeputyTest extends ControllerFixture {
     @BeforeEach
     void join() {
         story.apply(new Command.NodeJoined(n("a1"), i(1), "life",
-                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
+                new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE,
+                        FeatureLevel.NEWEST),
+                NOON));
     }
 
     private Leadership office(String self, Leadership ofLog) {
@@ -60,7 +62,7 @@ class DeputyTest extends ControllerFixture {
         assertThat(List.of(joining.apply("a1", NodeStatus.Kind.NODE),
                 joining.apply("n1", NodeStatus.Kind.ARBITER),
                 new Command.NodeLeft(n("n1"), i(1), NOON), new Command.NodeLost(n("n1"), i(1), "", NOON),
-                new Command.VotersSettled(1, NOON), new Command.TurnOnGraces(NOON)))
+                new Command.VotersSettled(1, NOON), new Command.RaiseLevel(FeatureLevel.NEWEST, NOON)))
                 .noneMatch(command -> ArbiterCommands.areOpenTo(RESTRICTED, command));
     }
 }

@@ -14,7 +14,7 @@ import org.quorate.state.Story;
 class FailureExpiryTest {
 
     private final Rehearsal cluster = new Rehearsal(
-            Story.withGraces(1).configure(Story.primitive("db", "failure-timeout", "30s")).state(), NOON,
+            Story.ofMembers(1).configure(Story.primitive("db", "failure-timeout", "30s")).state(), NOON,
             List.of());
 
     private List<Command> proposedAfter(int seconds) {

@@ -91,7 +91,7 @@ class CapacityWhileWaitingTest {
         live.load(twoCpusEach());
         live.load(List.of(needingTwoCpus("low", 1), prefers("low", "n1", 100)));
         live.finish();
-        live.apply(new Command.NodeJoined(n("n3"), Story.i(2), "again", Story.UPGRADED, live.now));
+        live.apply(new Command.NodeJoined(n("n3"), Story.i(2), "again", Story.TRAITS, live.now));
         live.load(List.of(needingTwoCpus("high", 2), prefers("high", "n1", 100)));
         live.finish(run -> run.resource().equals(r("high")));
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,6 +16,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.model.text.Durations;
+import org.quorate.rules.DefaultMonitors;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.NodeFacts;
 import org.quorate.state.Access;
@@ -27,6 +29,7 @@ import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
 import org.quorate.state.OpRecord;
+import org.quorate.state.OwnerTerms;
 import org.quorate.state.Position;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
@@ -36,7 +39,9 @@ import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.TermsRule;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Reason;
@@ -113,11 +118,8 @@ final class CaseReader {
         var isolation = Isolation.valueOf(options.getOrDefault("isolation", "guardian").toUpperCase(
                 java.util.Locale.ROOT));
         nodes.put(name, new NodeStatus(incarnation, "life-" + name + "-" + incarnation, presence,
-                new Traits(kind, isolation, level(options)), transients, NOON.minusSeconds(3600), 1, WAIT));
-    }
-
-    private static int level(Map<String, String> options) {
-        return options.containsKey("level") ? Integer.parseInt(options.get("level")) : FeatureLevel.NEWEST;
+                new Traits(kind, isolation, FeatureLevel.NEWEST), transients, NOON.minusSeconds(3600), 1,
+                WAIT));
     }
 
     static Map<String, String> options(String[] words, int from) {
@@ -145,14 +147,36 @@ final class CaseReader {
         }
         facts.forEach(this::fact);
         var transitionNow = new Transition(transition, 90, NOON.minusSeconds(10), List.copyOf(actions));
-        var state = ClusterState.EMPTY.withPosition(new Position(100, 100))
+        var state = ClusterState.EMPTY.withPosition(new Position(100, 100, FeatureLevel.NEWEST))
                 .withCib(new VersionedConfiguration(1, config, List.of(), configuration.removed(),
                         Access.NONE))
                 .withResources(resources).withProgress(new Progress(transitionNow, endings));
         for (var entry : nodes.entrySet()) {
             state = state.with(entry.getKey(), entry.getValue());
         }
-        return new Case(state, world);
+        return new Case(withTerms(state), world);
+    }
+
+    /** Each owner has confirmed the terms that it got while all nodes were members. Graces are over. */
+    private static ClusterState withTerms(ClusterState state) {
+        var resources = new TreeMap<>(state.resources());
+        resources.replaceAll((id, status) -> status.withOwners(status.owners().stream().map(owner -> {
+            var terms = new TermsRule(asAtTheGrant(state, owner), NOON).of(id, owner.node(),
+                    Optional.empty());
+            return owner.on(OwnerTerms.agreed(terms, !Claims.isExclusive(state, id))
+                    .withSilence(owner.isLost() ? Duration.ofMinutes(10) : Duration.ZERO));
+        }).toList()));
+        return state.withResources(resources);
+    }
+
+    private static ClusterState asAtTheGrant(ClusterState state, PossibleOwner owner) {
+        var members = new TreeMap<>(state.nodes());
+        members.replaceAll((name, node) -> new NodeStatus(node.incarnation(), node.life(), Presence.MEMBER,
+                name.equals(owner.node()) && !owner.isArriving()
+                        ? new Traits(Kind.NODE, owner.isolation(), FeatureLevel.NEWEST)
+                        : node.traits(),
+                node.attributes(), node.since(), node.changedAt(), node.longestHold()));
+        return state.withNodes(members);
     }
 
     private void fact(String[] words) {
@@ -250,6 +274,9 @@ final class CaseReader {
                             options.getOrDefault("monitor-digest", "")));
                 }
             }
+            if (words[0].equals("runs")) {
+                known = withDefaultMonitors(known, id, started);
+            }
             world.put(id, node);
         }
         resources.put(id, status.with(node, known));
@@ -257,6 +284,16 @@ final class CaseReader {
                 || activity instanceof Activity.StopFailed) {
             grant(id, node, started, Map.of());
         }
+    }
+
+    private ResourceOnNode withDefaultMonitors(ResourceOnNode known, ResourceId id, ActionId started) {
+        var config = configuration.build();
+        var watched = known;
+        for (var monitor : config.primitive(id).map(one -> DefaultMonitors.of(config, one))
+                .orElse(List.of())) {
+            watched = watched.withOperation(monitor.key(), record(started, 0, ""));
+        }
+        return watched;
     }
 
     private String digest(Map<String, String> options, ResourceId id, NodeName node) {

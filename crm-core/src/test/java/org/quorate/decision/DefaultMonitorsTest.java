@@ -22,7 +22,7 @@ class DefaultMonitorsTest {
 
     private static final int MOST_TRANSITIONS = 5;
 
-    private final Story story = Story.withGraces(1);
+    private final Story story = Story.ofMembers(1);
 
     /** Carries out what the scheduler wants, and returns the operations. */
     private List<String> settle() {
@@ -83,7 +83,7 @@ class DefaultMonitorsTest {
 
     @Test
     void aResourceThatAProbeFindsRunningAfterAFailedStopIsMonitoredAgain() {
-        var failed = Story.withGraces(1).crm("primitive db ocf:heartbeat:Dummy op monitor interval=10s")
+        var failed = Story.ofMembers(1).crm("primitive db ocf:heartbeat:Dummy op monitor interval=10s")
                 .started("n1", 1, "db");
         var monitor = Story.monitor("n1", 1, "db");
         failed.ran(monitor, 0).ran(Story.stop("n1", 1, "db"), 1).ran(Story.probe("n1", 1, "db"), 0);

@@ -128,7 +128,7 @@ class DeletedResourcesTest {
                         .singleElement().asString().contains("POSSIBLE_OWNER", "node=n1"));
         assertThat(Assessment.of(status).reasons()).contains("disk is deleted, but may still run");
 
-        live.apply(Story.joined("n1", 2, Story.UPGRADED));
+        live.apply(Story.joined("n1", 2, Story.TRAITS));
         assertThat(onFirstNode(DeletedResourcesTest::asPromoted)).containsExactly("monitor disk",
                 "demote disk", "stop disk");
     }

@@ -18,7 +18,7 @@ import org.quorate.state.work.Work;
 
 class FencingNoticesTest {
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
     private final List<String> heard = new ArrayList<>();
 
     @BeforeEach
@@ -31,7 +31,7 @@ class FencingNoticesTest {
         Map.of("n1", "9", "n2", "5").forEach((node, score) -> story.apply(new Command.SetAttributes(node,
                 n(node), new TreeMap<>(Map.of("master-a", score)), Story.NOON)));
         Settling.settle(story, run -> run.expected().number());
-        story.apply(Story.lost("n1", 1));
+        story.loseForGood("n1");
     }
 
     private Optional<Action> decide() {

@@ -20,7 +20,7 @@ import org.quorate.state.work.Work;
 /** A promotable clone that prefers n1 to n2 to n3, and is promoted on n1. */
 class FreshestReplicaTest {
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
     private int keys;
 
     private void running(String dataLoss) {
@@ -124,7 +124,7 @@ class FreshestReplicaTest {
         story.apply(Story.lost("n1", 1));
         assertThat(promotions()).isEmpty();
 
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         set("n1", "master-a", "");
         assertThat(promotions()).isEmpty();
 

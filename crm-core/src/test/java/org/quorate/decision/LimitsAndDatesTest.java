@@ -26,7 +26,7 @@ import org.quorate.state.work.Work;
 /** Tests the limits on concurrent actions, and the timers for date rules. */
 class LimitsAndDatesTest {
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
 
     /** Runs the plan one action at a time. Returns the most actions of that kind that were ready at once. */
     private long widest(Predicate<Work.Run> kind) {

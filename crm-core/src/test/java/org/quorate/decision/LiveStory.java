@@ -31,7 +31,7 @@ final class LiveStory {
     static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final int MOST_ACTIONS = 1000;
 
-    final Story story = Story.ofUpgraded(3);
+    final Story story = Story.ofMembers(3);
     /** The starts and stops so far, as in {@code start vip n1}. */
     final List<String> changes = new ArrayList<>();
     Instant now = Story.NOON.plusSeconds(3600);

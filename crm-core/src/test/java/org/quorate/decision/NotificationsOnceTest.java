@@ -18,7 +18,7 @@ import org.quorate.state.work.Work;
 
 class NotificationsOnceTest {
 
-    private final Story story = Story.ofUpgraded(2);
+    private final Story story = Story.ofMembers(2);
 
     @BeforeEach
     void aPromotionIsUnderWay() {
@@ -81,7 +81,7 @@ class NotificationsOnceTest {
     @Test
     void aPostNotificationThatIsQueuedBehindAStartIsNotAddedAgainByEachDecisionOfARestart() {
         Settling.settle(story, run -> run.expected().number());
-        story.apply(Story.joined("n3", 1, Story.UPGRADED));
+        story.apply(Story.joined("n3", 1, Story.TRAITS));
         notifications(adoptNext(), "pre").forEach(action -> story.apply(Story.result(action, 0)));
         story.apply(new Command.RestartResource("restart", r("c"), Story.NOON));
 

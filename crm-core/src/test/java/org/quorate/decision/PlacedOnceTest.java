@@ -204,7 +204,7 @@ class PlacedOnceTest {
         live.finish();
         live.now = live.now.plusSeconds(600);
 
-        live.apply(new Command.NodeJoined(n("n1"), Story.i(2), "again", Story.UPGRADED, live.now));
+        live.apply(new Command.NodeJoined(n("n1"), Story.i(2), "again", Story.TRAITS, live.now));
         live.finish(exceptStartOf("ok", "n1"));
         report("n1", "0");
         live.finish();
@@ -233,10 +233,10 @@ class PlacedOnceTest {
     void theRecoveryFromADaemonsCrashDoesNotWaitForThatNodesCheck() {
         settleOnN1();
 
-        live.apply(new Command.NodeJoined(n("n1"), Story.i(2), "again", Story.UPGRADED, live.now));
+        live.apply(new Command.NodeJoined(n("n1"), Story.i(2), "again", Story.TRAITS, live.now));
         live.finish(exceptStartOf("ok", "n1"));
 
-        assertThat(live.changesOf("vip")).containsExactly("start vip n2");
+        assertThat(live.changesOf("vip")).as("an owner keeps its attributes").containsExactly("start vip n1");
     }
 
     @Test

@@ -25,7 +25,7 @@ class PromotedInstancesPlanTest {
 
     private static final int PROMOTED = 8;
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
 
     @BeforeEach
     void promotedOnTheFirstNodeRatherThanOnAnother() {
@@ -109,8 +109,11 @@ class PromotedInstancesPlanTest {
         prefer("n3", 70);
         var moving = Scheduler.schedule(story.state(), Story.NOON).transition();
         story.apply(new Command.AdoptTransition(moving, Story.NOON));
-        moving.actions().stream().filter(action -> action.work() instanceof Work.Run run
-                && run.task() == Work.Task.DEMOTE).forEach(action -> story.apply(Story.result(action, 0)));
+        moving.actions().stream()
+                .filter(action -> action.work() instanceof Work.Run run
+                        ? run.task() == Work.Task.DEMOTE
+                        : action.after().isEmpty())
+                .forEach(action -> story.apply(Story.result(action, 0)));
         prefer("n3", 10);
 
         settle();

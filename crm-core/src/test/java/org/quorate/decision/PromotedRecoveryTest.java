@@ -33,7 +33,7 @@ class PromotedRecoveryTest {
     private int keys;
 
     private void running(int nodes) {
-        story = Story.ofUpgraded(nodes);
+        story = Story.ofMembers(nodes);
         var monitor = new Operation("monitor", new TreeMap<>(Map.of("interval", "5s", "role", "Promoted")),
                 NvSet.of(Map.of()));
         story.configure(new Resource.Primitive(Story.r("a"), Story.primitive("a").agent(), List.of(),
@@ -189,7 +189,7 @@ class PromotedRecoveryTest {
 
     @Test
     void aNotificationAfterStartsNamesThoseThatEndedBeforeANewDecision() {
-        story = Story.ofUpgraded(2);
+        story = Story.ofMembers(2);
         story.configure(Story.primitive("a"), Story.clone("c", "a", "promotable", "true", "notify", "true",
                 "target-role", "Stopped"));
         Settling.settle(story, run -> run.isProbe() ? 7 : 0);

@@ -28,7 +28,7 @@ class ReturnedOwnerPlanTest {
 
     private static final int MOST_ACTIONS = 200;
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
     private final List<String> done = new ArrayList<>();
 
     @ParameterizedTest
@@ -45,7 +45,7 @@ class ReturnedOwnerPlanTest {
         play();
         assertThat(story.owners("disk")).contains("n1", "n2");
 
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         play();
 
         assertThat(done).containsSubsequence("stop fs on n1", "demote disk on n1", "promote disk on n2",

@@ -17,7 +17,6 @@ import org.quorate.model.Operation;
 import org.quorate.model.Resource;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
-import org.quorate.state.Command;
 import org.quorate.state.Story;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work.Run;
@@ -44,8 +43,8 @@ class ReunionPlanTest {
         objects.add(prefers(top, "n1", 1));
         live.load(objects);
         live.finish();
-        live.apply(Story.joined("n1", 2, Story.UPGRADED));
-        live.apply(Story.joined("n2", 2, Story.UPGRADED));
+        live.apply(Story.joined("n1", 2, Story.TRAITS));
+        live.apply(Story.joined("n2", 2, Story.TRAITS));
         live.load(List.of(prefers(top, "n2", scoreOfN2)));
         live.changes.clear();
     }
@@ -86,7 +85,6 @@ class ReunionPlanTest {
     @Test
     void theFormerOwnerKeepsItsInstanceAlthoughItReportsLast() {
         rejoin("all", 0, shared("vip", 1), shared("web", 1), Story.group("all", "vip", "web"));
-        live.apply(new Command.TurnOnGraces(live.now));
         found("n2");
         found("n1");
 
@@ -100,9 +98,8 @@ class ReunionPlanTest {
     @Test
     void anInstanceThatWasKnownBeforeTheFormerOwnerReturnedStays() {
         rejoin("vip", 0, shared("vip", 10));
-        live.apply(new Command.TurnOnGraces(live.now));
         found("n2");
-        live.apply(Story.joined("n1", 3, Story.UPGRADED));
+        live.apply(Story.joined("n1", 3, Story.TRAITS));
         found("n1");
 
         live.finish();

@@ -23,7 +23,7 @@ import org.quorate.state.work.Work.Task;
 /** A node sends a resource on only after the log knows that it has arrived there. */
 class SecondMigrationTest {
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
 
     private static Run half(Task task, String node) {
         return new Run(n(node), i(1), r("vm"), task, Duration.ZERO, Role.STARTED, Story.TIMEOUT,

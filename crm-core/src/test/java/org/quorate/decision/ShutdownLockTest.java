@@ -12,7 +12,7 @@ import org.quorate.state.Story;
 
 class ShutdownLockTest {
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
 
     @BeforeEach
     void itsNodeIsShutDown() {
@@ -35,7 +35,7 @@ class ShutdownLockTest {
         assertThat(Explain.why(story.state(), Story.NOON, r("db")).orElseThrow().lines())
                 .anyMatch(line -> line.contains("kept for node n1"));
 
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
 
         assertThat(settle()).containsExactly("start n1");
         assertThat(story.resource("db").requests()).isEmpty();

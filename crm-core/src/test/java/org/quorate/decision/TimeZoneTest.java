@@ -21,7 +21,7 @@ import org.quorate.state.Story;
 /** A rule's hours are those of the option time-zone. */
 class TimeZoneTest {
 
-    private final Story story = Story.withGraces(2);
+    private final Story story = Story.ofMembers(2);
 
     private Configuration configuration() {
         return story.state().configuration();

@@ -16,13 +16,12 @@ import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.Position;
 import org.quorate.state.Story;
 import org.quorate.state.apply.Apply;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 
-/** Plays a case in the language of the golden cases, with graces on, and lets time pass between its rests. */
+/** Plays a case in the language of the golden cases, and lets time pass between its rests. */
 final class TimedPlayback {
 
     private static final String MONITOR = "monitor_10000";
@@ -33,7 +32,7 @@ final class TimedPlayback {
 
     TimedPlayback(String text) {
         var given = CaseReader.read(text);
-        state = given.state().withPosition(new Position(100, 100, 1));
+        state = given.state();
         world = given.world();
     }
 

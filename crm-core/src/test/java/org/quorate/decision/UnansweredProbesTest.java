@@ -34,7 +34,7 @@ class UnansweredProbesTest {
         assertThat(cluster.changes).containsExactly("start files n2", "start db n2", "start app n2");
         cluster.story.delete("first");
         cluster.changes.clear();
-        cluster.apply(Story.joined("n1", 2, Story.UPGRADED));
+        cluster.apply(Story.joined("n1", 2, Story.TRAITS));
     }
 
     private Action next(Task task, String resource) {
@@ -119,7 +119,7 @@ class UnansweredProbesTest {
         serveOnN2();
         cluster.story.crm("primitive late ocf:heartbeat:Dummy", "location second late 10: n2");
         cluster.finish(run -> !run.isStart());
-        cluster.apply(Story.joined("n1", 3, Story.UPGRADED));
+        cluster.apply(Story.joined("n1", 3, Story.TRAITS));
         cluster.changes.clear();
 
         probesTimeOut("late");

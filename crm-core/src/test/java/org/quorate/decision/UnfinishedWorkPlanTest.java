@@ -20,7 +20,7 @@ import org.quorate.transition.Readiness;
 /** Stories in which the DC decides while earlier work is still running, was dropped or has failed. */
 class UnfinishedWorkPlanTest {
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     @BeforeEach
     void dbRunsOnTheFirstNode() {
@@ -59,7 +59,7 @@ class UnfinishedWorkPlanTest {
     void aSourceWhoseDaemonHasRestartedIsProbedWhileTheTargetReceives() {
         story.migrate("n1", "n2");
         story.ended(1, 0);
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
 
         decide();
 
@@ -84,7 +84,7 @@ class UnfinishedWorkPlanTest {
         Settling.settle(story, run -> run.isProbe() ? 7 : 0);
         story.apply(Story.lost("n1", 1));
         assertThat(decide()).contains("start db on n2");
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         decide();
         story.state().progress().transition().on(n("n1"))
                 .forEach(probe -> story.apply(Story.result(probe, 0)));

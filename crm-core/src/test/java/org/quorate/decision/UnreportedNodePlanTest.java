@@ -21,7 +21,7 @@ import org.quorate.state.Story;
 /** Stories in which the DC must decide while one node cannot tell what it runs. */
 class UnreportedNodePlanTest {
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     private void constrain(String... lines) {
         var reader = new ConfigurationLines();
@@ -53,7 +53,7 @@ class UnreportedNodePlanTest {
         settle();
         assertThat(story.owners("db")).isEqualTo("n1#1");
         story.apply(Story.lost("n1", 1));
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
 
         set("n1", "terminate", "true");
 
@@ -90,7 +90,7 @@ class UnreportedNodePlanTest {
         dbRunsOnAPromotedDisk();
 
         story.apply(Story.lost("n1", 1));
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         story.adopt(Story.fresh(Story.probe("n1", 2, "db")), Story.fresh(Story.probe("n1", 2, "disk")));
         story.ended(1, 0);
 

@@ -235,7 +235,7 @@ class IncidentsTest {
     }
 
     private Command.NodeJoined join(String node) {
-        var plain = Story.joined(node, 2, Story.UPGRADED);
+        var plain = Story.joined(node, 2, Story.TRAITS);
         return new Command.NodeJoined(plain.node(), plain.incarnation(), plain.life(), plain.traits(),
                 past.tick());
     }

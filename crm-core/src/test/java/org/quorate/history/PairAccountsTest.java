@@ -32,7 +32,6 @@ class PairAccountsTest {
 
     @BeforeEach
     void separate() {
-        past.apply(new Command.TurnOnGraces(past.now));
         past.apply(new Command.FormPair(Stream.of("n1", "n2")
                 .map(name -> new Voter(n(name), NodeStatus.Kind.NODE, 1, name + ":1", List.of(name + ":2")))
                 .toList(), past.now));
@@ -40,7 +39,7 @@ class PairAccountsTest {
     }
 
     private void join(String node, Optional<SortedMap<ResourceId, Instant>> served) {
-        var join = new Command.NodeJoined(n(node), Story.i(2), "life", Story.UPGRADED, past.tick());
+        var join = new Command.NodeJoined(n(node), Story.i(2), "life", Story.TRAITS, past.tick());
         var entry = CommandCodec.encode(join,
                 EntryNotes.NONE.after(served.map(all -> new TimeAlone(silent, all))));
         past.apply(join, CommandCodec.notes(JsonAt.root(Json.read(entry))));

@@ -27,8 +27,8 @@ public final class RecordedStory {
 
     /** Nodes n1 and n2, and a primitive db that runs and is monitored on n1. */
     public RecordedStory() {
-        apply(Story.joined("n1", 1, Story.UPGRADED));
-        apply(Story.joined("n2", 1, Story.UPGRADED));
+        apply(Story.joined("n1", 1, Story.TRAITS));
+        apply(Story.joined("n2", 1, Story.TRAITS));
         commit("create db", new ConfigurationEdit.PutResource(Story.primitive("db")));
         run(Story.start("n1", 1, "db"), Story.monitor("n1", 1, "db"));
     }

@@ -15,7 +15,7 @@ import org.quorate.state.Story;
 class LargeConfigurationsTest {
 
     private static long bytesToCommit(int resources) {
-        var story = Story.ofUpgraded(3).configure(
+        var story = Story.ofMembers(3).configure(
                 IntStream.range(0, resources).mapToObj(number -> Story.primitive("r" + number))
                         .toArray(Resource[]::new));
         var commit = story.edit(IntStream.range(0, 5 * resources)

@@ -6,7 +6,6 @@ import static org.quorate.state.Story.fence;
 import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.lost;
-import static org.quorate.state.Story.monitor;
 import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.primitive;
 import static org.quorate.state.Story.probe;
@@ -20,8 +19,10 @@ import org.quorate.agent.ExitCode;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.Owner;
 import org.quorate.membership.TakeoverQuestion;
+import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** Tests when a node starts an action and when it waits. */
 class ActionStarterTest {
@@ -66,29 +67,27 @@ class ActionStarterTest {
     }
 
     @Test
-    void aStatelessAddressNeedsNoLease() {
+    void evenTheStopOfASharedAddressWaitsForALease() {
         story.configure(primitive("db", "exclusivity", "at-least-one"));
-        node.pass(OneNode.LEASE);
-        story.adopt(fresh(start("n1", 1, "db")));
+        node.running("db").pass(OneNode.LEASE);
 
-        node.observeState();
+        assertThat(node.given(fresh(stop("n1", 1, "db"))).begun()).isEmpty();
+        node.renew();
 
-        assertThat(node.begun()).isEqualTo("start db");
+        assertThat(node.begun()).isEqualTo("stop db");
     }
 
     @Test
-    void stopsAndMonitorsWithoutALease() {
-        story.configure(primitive("db", "exclusivity", "at-least-one"));
-        node.running("db");
-        node.pass(OneNode.LEASE);
-        story.adopt(fresh(monitor("n1", 1, "db")));
-        node.observeState();
-        assertThat(node.all(NodeEffect.StartMonitor.class)).hasSize(1);
+    void runsNothingUntilAClusterWithoutGracesHasTodaysLevel() {
+        var old = Story.ofEarlier(1, 2);
+        var upgraded = OneNode.outside(old).restarted(Inheritance.NOTHING);
 
-        story.adopt(carried(story.action(1)), fresh(stop("n1", 1, "db")));
-        node.observeState();
+        assertThat(upgraded.given(fresh(probe("n1", 2, "db"))).begun()).isEmpty();
+        old.apply(Story.joined("n2", 2));
+        old.apply(new Command.RaiseLevel(FeatureLevel.NEWEST, Story.NOON));
+        upgraded.observeState();
 
-        assertThat(node.begun()).isEqualTo("stop db");
+        assertThat(upgraded.begun()).isEqualTo("monitor db");
     }
 
     @Test
@@ -275,7 +274,7 @@ class ActionStarterTest {
     /** It has a deadline from its start on, so the start would be refused as too late and count as failed. */
     @Test
     void anInstanceWhosePromotionIsAdoptedStartsOnlyUnderALease() {
-        var old = OneNode.upgraded();
+        var old = OneNode.member();
         old.pass(OneNode.LEASE);
         old.story.configure(Story.clone("dbs", "db", "promotable", "true"))
                 .adopt(fresh(Story.start("n1", 1, "db")), fresh(Story.promote("n1", 1, "db"), 1));

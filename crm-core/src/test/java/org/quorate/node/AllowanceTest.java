@@ -6,20 +6,16 @@ import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.n;
 import static org.quorate.state.Story.start;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.quorate.codec.StateCodec;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 import org.quorate.state.ownership.Allowances;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** A node whose guardian needs longer than the isolation budget of 200 ms. */
 class AllowanceTest {
 
-    private final OneNode node = OneNode.withGraces().running("db");
+    private final OneNode node = OneNode.member().running("db");
 
     private Optional<Duration> toAskFor(int takesMs) {
         return Allowances.toAskFor(node.story.state(), n("n1"), ofMillis(takesMs));
@@ -67,32 +63,7 @@ class AllowanceTest {
 
         get(20);
 
-        assertThat(Allowances.areInUse(node.story.state())).isFalse();
+        assertThat(Allowances.of(node.story.state(), n("n1"))).isZero();
         assertThat(takeoverWait()).isEqualTo(ofMillis(515 + 309));
-    }
-
-    @Test
-    void noneIsAskedForWithoutGracesOrBesideAnEarlierRelease() {
-        assertThat(Allowances.toAskFor(OneNode.upgraded().story.state(), n("n1"), ofMillis(400))).isEmpty();
-
-        node.story.apply(Story.joined("n2", 2, earlierRelease()));
-
-        assertThat(toAskFor(400)).isEmpty();
-    }
-
-    @Test
-    void anEarlierReleaseCanNeitherJoinNorReadTheState() {
-        get(400);
-
-        node.story.apply(Story.joined("n2", 2, earlierRelease()));
-
-        assertThat(node.story.node("n2").incarnation().value()).isOne();
-        assertThat(new String(StateCodec.encode(StateCodec.Snapshot.of(node.story.state())),
-                StandardCharsets.UTF_8)).startsWith("{\"format\":4");
-    }
-
-    private static NodeStatus.Traits earlierRelease() {
-        return new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
-                FeatureLevel.ACCESS);
     }
 }

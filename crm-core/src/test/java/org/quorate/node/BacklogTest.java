@@ -19,7 +19,7 @@ class BacklogTest {
 
     private static final int MANY = Gathering.BACKLOG + ActionStarter.MOST_PER_STEP;
 
-    private final OneNode node = OneNode.upgraded();
+    private final OneNode node = OneNode.member();
     private final NodeEvent renewal = new NodeEvent.LeaseHeld(node.local.mine(), Long.MAX_VALUE);
     private Gathering gathering = Gathering.NONE;
 

@@ -15,7 +15,7 @@ class ClosedHoldTest {
 
     private static final NodeEvent CLOSED = new NodeEvent.Closed(r("db"));
 
-    private final OneNode node = OneNode.withGraces();
+    private final OneNode node = OneNode.member();
 
     @Test
     void whatCanBePausedIsResumedInTheSameIncarnation() {

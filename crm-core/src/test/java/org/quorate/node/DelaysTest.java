@@ -20,7 +20,7 @@ class DelaysTest {
     private static final Command RAISE = new Command.StallsReported(n("n1"), STALL, Duration.ofSeconds(4),
             NOON);
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
     private long now = Duration.ofDays(30).toNanos();
     private Delays delays = Delays.startedAt(now);
 

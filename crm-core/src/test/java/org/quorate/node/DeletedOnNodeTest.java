@@ -20,11 +20,11 @@ class DeletedOnNodeTest {
 
     @Test
     void aPromotedOneIsDemotedBeforeItsStopWhenTheLeaseEnds() {
-        var node = OneNode.upgraded();
+        var node = OneNode.member();
         node.story.configure(Story.clone("dbs", "db", "promotable", "true"));
         node.running("db").story.adopt(fresh(Story.promote("n1", 1, "db")));
         node.observeState();
-        node.ended(1, ExitCode.OK);
+        node.examined().ended(1, ExitCode.OK);
         node.commit();
         node.story.delete("dbs", "db");
         node.observeState();
@@ -39,7 +39,7 @@ class DeletedOnNodeTest {
     @CsvSource({"OK, true", "PROMOTED, true", "FAILED_PROMOTED, true", "NOT_RUNNING, false", "ERROR, false",
             "CONFIGURED, false", "NOT_INSTALLED, false"})
     void afterACleanupItIsKeptOnlyIfItsAgentFindsIt(ExitCode answer, boolean isKept) {
-        var node = OneNode.upgraded().running("db");
+        var node = OneNode.member().running("db");
         node.story.delete("db");
         node.story.apply(
                 new Command.Forget("k", Command.What.REFRESH, List.of(r("db")), List.of(), Story.NOON));
@@ -51,7 +51,7 @@ class DeletedOnNodeTest {
 
     @Test
     void withoutACleanupAFailedProbeKeepsIt() {
-        var before = OneNode.upgraded().running("db");
+        var before = OneNode.member().running("db");
         before.story.delete("db");
         before.story.apply(Story.lost("n1", 1));
         var node = before.restarted(Inheritance.NOTHING);
@@ -72,7 +72,7 @@ class DeletedOnNodeTest {
     private static void joinAgain(OneNode node) {
         node.pass(Duration.ofSeconds(1));
         node.story.apply(
-                new Command.NodeJoined(Story.n("n1"), Story.i(3), "life-n1-2", Story.UPGRADED, Story.NOON));
+                new Command.NodeJoined(Story.n("n1"), Story.i(3), "life-n1-2", Story.TRAITS, Story.NOON));
         node.observeState();
     }
 

@@ -23,13 +23,12 @@ import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.ClusterState;
-import org.quorate.state.Outcome;
 import org.quorate.state.Story;
 
 /** What else a node ends, keeps and says when it pauses a resource or gives it up. */
 class GivingUpTest {
 
-    private OneNode node = OneNode.withGraces();
+    private OneNode node = OneNode.member();
 
     private String said() {
         return node.all(NodeEffect.Say.class).toString();
@@ -63,7 +62,7 @@ class GivingUpTest {
 
     @Test
     void aMachineThatCannotPauseStops() {
-        node = OneNode.on(Story.UPGRADED, LocalState.Pausing.IMPOSSIBLE).running("db");
+        node = OneNode.on(Story.TRAITS, LocalState.Pausing.IMPOSSIBLE).running("db");
         node.isolated("db");
         assertThat(said()).doesNotContain("isolated");
 
@@ -173,8 +172,8 @@ class GivingUpTest {
         node.story.crm("primitive db ocf:quorate:Dummy meta " + meta);
         var orders = node.running("db").orders();
         assertThat(orders.base() != GuardOrders.NO_BASE).isEqualTo(kills);
-        node.local = LocalState.initial(new LocalState.Self(n("n1"), "life-n1-2", Story.UPGRADED,
-                new Inheritance.Listed(orders, Set.of()), LocalState.Pausing.POSSIBLE));
+        node.local = LocalState.initial(new LocalState.Self(n("n1"), "life-n1-2", Story.TRAITS,
+                new Inheritance(orders, Set.of()), LocalState.Pausing.POSSIBLE));
         node.pass(Duration.ZERO);
 
         assertThat(node.pass(Duration.ofHours(1)).contains(new NodeEffect.Kill(r("db")))).isEqualTo(kills);
@@ -200,9 +199,8 @@ class GivingUpTest {
 
     @Test
     void aDemotionWaitsForThePromotionThatRuns() {
-        node = OneNode.upgraded();
         node.story.crm("clone dbs db meta promotable=true");
-        node.running("db").given(fresh(promote("n1", 1, "db")));
+        node.running("db").given(fresh(promote("n1", 1, "db"))).examined();
 
         assertThat(node.given(carried(node.story.action(1)), fresh(Story.demote("n1", 1, "db"))).begun())
                 .isEmpty();
@@ -215,21 +213,6 @@ class GivingUpTest {
         node.story.started("n2", 1, "db").apply(lost("n2", 1));
 
         assertThat(node.given(fresh(probe("n1", 1, "db"))).begun()).isEqualTo("monitor db");
-    }
-
-    @Test
-    void withoutGracesAPlainInstanceStartsWithoutALeaseButNothingMigrates() {
-        node = OneNode.upgraded();
-        node.story.crm("primitive disk ocf:quorate:Dummy", "clone disks disk meta promotable=true",
-                "primitive db ocf:quorate:Dummy meta exclusivity=at-least-one").started("n2", 1, "disk")
-                .ran(promote("n2", 1, "disk"), 0);
-        node.running("db").pass(OneNode.LEASE);
-        assertThat(node.given(fresh(start("n1", 1, "disk"))).begun()).isEqualTo("start disk");
-        node.story.ended(1, 0);
-
-        assertThat(node.story.migrate("n1", "n2")).isInstanceOf(Outcome.Accepted.class);
-
-        assertThat(node.observeState()).noneMatch(NodeEffect.RunAction.class::isInstance);
     }
 
     @Test
@@ -263,7 +246,7 @@ class GivingUpTest {
         node.tell(new NodeEvent.Applied(node.story.state().withCib(ClusterState.EMPTY.cib())));
         assertThat(node.commands()).asString().contains("cannot be given to an agent");
 
-        node = OneNode.withGraces().running("db");
+        node = OneNode.member().running("db");
         pause();
         node.tell(new NodeEvent.Applied(node.story.state().withCib(ClusterState.EMPTY.cib())));
         assertThat(node.renew()).contains(new NodeEffect.Kill(r("db")));

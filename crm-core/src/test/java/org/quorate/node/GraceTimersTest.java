@@ -16,7 +16,7 @@ class GraceTimersTest {
 
     private static final Duration PERIOD = Duration.ofMillis(100);
 
-    private final OneNode node = OneNode.withGraces();
+    private final OneNode node = OneNode.member();
 
     @BeforeEach
     void loseTheOwner() {
@@ -44,7 +44,7 @@ class GraceTimersTest {
     void aSecondLossRestartsIt() {
         node.live(Duration.ofSeconds(2));
 
-        node.story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        node.story.apply(Story.joined("n2", 2, Story.TRAITS));
         node.story.apply(lost("n2", 2));
         node.observeState();
 

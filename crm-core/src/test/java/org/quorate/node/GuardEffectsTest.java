@@ -19,7 +19,7 @@ class GuardEffectsTest {
     /** The rest of the budget is for the killing. */
     private static final long GUARD = OneNode.BUDGET.toNanos() * 9 / 10;
 
-    private final OneNode node = OneNode.member();
+    private final OneNode node = OneNode.member().stopping();
     private final Story story = node.story;
 
     @Test

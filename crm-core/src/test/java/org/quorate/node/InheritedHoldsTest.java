@@ -1,18 +1,15 @@
 package org.quorate.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.state.Story.carried;
 import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.primitive;
 import static org.quorate.state.Story.probe;
-import static org.quorate.state.Story.r;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.quorate.agent.ExitCode;
-import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Command;
@@ -25,10 +22,7 @@ class InheritedHoldsTest {
     private static final long STEP = Duration.ofMillis(100).toNanos();
 
     private static OneNode restarted(long deadline) {
-        var before = OneNode.member().running("db");
-        var orders = before.orders();
-        return before.restarted(new Inheritance.Listed(
-                new GuardOrders(deadline, orders.holds()), Set.of()));
+        return OneNode.member().stopping().running("db").restarted(deadline);
     }
 
     private static OneNode probing(OneNode node) {
@@ -79,33 +73,24 @@ class InheritedHoldsTest {
     @Test
     void whatWasGivenToAnotherNodeEndsByTheInheritedDeadline() {
         long soon = OneNode.START + OneNode.GUARDED + 2 * STEP;
-        var node = restarted(soon);
-        node.story.adopt(fresh(start("n2", 1, "db")));
-        node.story.adopt(carried(node.story.action(1)), fresh(probe("n1", 2, "db")));
-        node.observeState();
-        node.ended(2, ExitCode.OK);
-        node.commit();
+        var node = restarted(soon).given(fresh(start("n2", 1, "db")));
+        assertThat(node.stage("db")).isEqualTo(Hold.Stage.RELEASING);
 
         node.live(Duration.ofNanos(3 * STEP));
-        assertThat(node.guard("db")).isEqualTo(soon);
-        node.live(Duration.ofNanos(2 * STEP));
 
-        assertThat(node.stage("db")).isEqualTo(Hold.Stage.RELEASING);
+        assertThat(node.guard("db")).isEqualTo(soon);
     }
 
     /** Once n2 has stopped it, a takeover counts from the new lease. */
     @Test
     void aStopThatHasBegunGetsMoreTimeWhenNoOtherNodeMayClaim() {
         var node = restarted(OneNode.START + OneNode.GUARDED + 2 * STEP);
-        node.story.adopt(fresh(start("n2", 1, "db")));
-        node.story.adopt(carried(node.story.action(1)), fresh(probe("n1", 2, "db")));
-        node.observeState();
-        node.ended(2, ExitCode.OK);
+        node.story.ran(probe("n2", 1, "db"), 0);
+        node.given(fresh(probe("n1", 2, "db"))).ended(1, ExitCode.OK);
         node.commit();
         node.live(Duration.ofNanos(5 * STEP));
         long first = node.all(NodeEffect.Isolate.class).getFirst().deadlineBootNanos();
 
-        node.story.ended(1, 1);
         node.story.adopt(fresh(Story.stop("n2", 1, "db")));
         node.observeState();
         assertThat(node.all(NodeEffect.Postpone.class)).isEmpty();
@@ -158,9 +143,9 @@ class InheritedHoldsTest {
 
     @Test
     void whatNeedsFencingHasItsQuorumGraceFromTheNewestLease() {
-        var before = OneNode.withGraces();
+        var before = OneNode.member();
         before.story.configure(primitive("data", "isolation", "fence"));
-        var node = before.running("data").restarted(new Inheritance.Listed(before.orders(), Set.of()));
+        var node = before.running("data").restarted(new Inheritance(before.orders(), Set.of()));
         node.live(Duration.ofSeconds(70));
 
         node.pass(Duration.ofSeconds(59));
@@ -172,11 +157,11 @@ class InheritedHoldsTest {
 
     @Test
     void withoutAnyLeaseThatQuorumGraceCountsFromTheStartOfTheDaemon() {
-        var node = OneNode.withGraces();
+        var node = OneNode.member();
         node.story.configure(primitive("data", "isolation", "fence"));
         var orders = node.running("data").orders();
         node.local = LocalState.initial(new LocalState.Self(node.local.self().name(), "life-n1-2",
-                Story.UPGRADED, new Inheritance.Listed(orders, Set.of()), LocalState.Pausing.POSSIBLE));
+                Story.TRAITS, new Inheritance(orders, Set.of()), LocalState.Pausing.POSSIBLE));
         node.observeState();
 
         node.pass(Duration.ofSeconds(59));
@@ -194,25 +179,13 @@ class InheritedHoldsTest {
         assertThat(node.begun()).contains("monitor db");
     }
 
-    @Test
-    void theOneDeadlineOfAnEarlierReleaseHoldsForWhatTheLogNames() {
-        var before = OneNode.member().running("db");
-        before.story.configure(primitive("vip", "exclusivity", "at-least-one"), primitive("web"));
-        before.running("vip");
-
-        var node = before.restarted(new Inheritance.Unlisted(MINUTE));
-
-        assertThat(node.orders().holds().keySet()).containsExactly(r("db"));
-        assertThat(node.guard("db")).isEqualTo(MINUTE);
-    }
-
     /** Killing processes does not demote a device. */
     @Test
     void aPromotionThatIsNeverReportedIsDemotedAtItsDeadline() {
-        var before = OneNode.upgraded();
+        var before = OneNode.member();
         before.story.configure(primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
-        before.story.adopt(fresh(Story.promote("n1", 1, "disk")));
-        var node = before.restarted(new Inheritance.Unlisted(OneNode.START + OneNode.GUARDED));
+        before.running("disk").given(fresh(Story.promote("n1", 1, "disk")));
+        var node = before.restarted(OneNode.START + OneNode.GUARDED);
 
         node.pass(OneNode.LEASE);
 
@@ -222,10 +195,10 @@ class InheritedHoldsTest {
 
     @Test
     void aStartThatWaitsForItsProbeDoesNotEndTheGuardOfWhatWasPromoted() {
-        var before = OneNode.upgraded();
+        var before = OneNode.member();
         before.story.configure(primitive("disk"), Story.clone("disks", "disk", "promotable", "true"));
-        before.story.adopt(fresh(Story.promote("n1", 1, "disk")));
-        var node = before.restarted(new Inheritance.Unlisted(MINUTE));
+        before.running("disk").given(fresh(Story.promote("n1", 1, "disk")));
+        var node = before.restarted(MINUTE);
 
         node.story.adopt(fresh(probe("n1", 2, "disk")), fresh(start("n1", 2, "disk"), 1));
         node.observeState();

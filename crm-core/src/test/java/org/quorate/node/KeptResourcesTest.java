@@ -97,7 +97,7 @@ class KeptResourcesTest {
     }
 
     private void restartDaemon() {
-        node = node.next(new Inheritance.Listed(node.orders(), Set.of()));
+        node = node.next(new Inheritance(node.orders(), Set.of()));
         node.observeState();
         follow(node.pass(LONG));
     }

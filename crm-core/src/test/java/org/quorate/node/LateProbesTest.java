@@ -14,7 +14,7 @@ import org.quorate.state.Story;
 class LateProbesTest {
 
     private static OneNode probing(OneNode last) {
-        var node = last.next(new Inheritance.Listed(last.orders(), Set.of()));
+        var node = last.next(new Inheritance(last.orders(), Set.of()));
         node.rejoin();
         node.given(Story.fresh(Story.probe("n1", node.local.mine().value(), "db")));
         assertThat(node.begun()).isEqualTo("monitor db");
@@ -23,7 +23,7 @@ class LateProbesTest {
 
     @Test
     void theHoldAnswersBeforeTheWindowEnds() {
-        var last = OneNode.withGraces().running("db");
+        var last = OneNode.member().running("db");
         last.tell(new NodeEvent.RestartAsked());
         last.commit();
         var node = probing(last);
@@ -43,7 +43,7 @@ class LateProbesTest {
     /** A daemon that has crashed may have left a start half done. */
     @Test
     void afterACrashOnlyTheAgentAnswers() {
-        var last = OneNode.withGraces();
+        var last = OneNode.member();
         last.story.configure(Story.primitive("db", "grace", "8s"));
         var node = probing(last.running("db"));
 

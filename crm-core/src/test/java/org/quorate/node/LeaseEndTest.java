@@ -26,7 +26,7 @@ import org.quorate.state.Story;
 /** Tests the isolation of a node whose lease ends. */
 class LeaseEndTest {
 
-    private final OneNode node = OneNode.member();
+    private final OneNode node = OneNode.member().stopping();
     private final Story story = node.story;
 
     private OneNode withGroupAndAddress() {
@@ -184,36 +184,29 @@ class LeaseEndTest {
         assertThat(node.isIn(Intent.STAY)).isTrue();
     }
 
-    @Test
-    void isolatesEverythingWhenDeclaredLost() {
-        withGroupAndAddress();
-
-        node.tell(new NodeEvent.DeclaredLost(i(1)));
-
-        assertThat(node.isolated()).isEqualTo("db | vip | web ip");
-    }
-
-    @Test
-    void isolatesEverythingWhenTheLogShowsItLost() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void isolatesWhatIsAtMostOneWhenAVoterOrTheLogCallsItLost(boolean isByAVoter) {
         withGroupAndAddress();
         story.apply(lost("n1", 1));
 
-        node.observeState();
+        node.tell(isByAVoter ? new NodeEvent.DeclaredLost(i(1)) : new NodeEvent.Applied(story.state()));
 
-        assertThat(node.isolated()).isEqualTo("db | vip | web ip");
+        assertThat(node.isolated()).isEqualTo("db | web ip");
     }
 
+    /** It has no terms yet, so the others must fence this node, and it loses nothing by running on. */
     @Test
-    void isolatesReattachedResourcesWhenTheLogShowsItLost() {
-        story.adopt(fresh(probe("n1", 1, "db")));
-        node.observeState();
-        node.ended(1, ExitCode.OK);
+    void keepsWhatItHasJustFoundWhenTheLogShowsItLost() {
+        node.given(fresh(probe("n1", 1, "db"))).ended(1, ExitCode.OK);
         node.commit();
         story.apply(lost("n1", 1));
 
         node.observeState();
+        node.pass(OneNode.LEASE);
 
-        assertThat(node.isolated()).isEqualTo("db");
+        assertThat(node.isolated()).isEmpty();
+        assertThat(story.owner("db", "n1").requiresFencing()).isTrue();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.n;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,9 @@ class LeavingTogetherTest {
     private void leaves() {
         node.tell(new NodeEvent.LeaveAsked());
         node.story.apply(node.submitted().getLast().command());
+        node.story
+                .apply(new Command.TermsTaken(n("n2"), i(1), node.story.state().position().index(), List.of(),
+                        Story.NOON));
         node.observeState();
     }
 

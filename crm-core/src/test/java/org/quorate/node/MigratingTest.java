@@ -145,12 +145,12 @@ class MigratingTest {
     /** That node is not fenced any more, so a wait for its old incarnation would never end. */
     @Test
     void migrateFromRunsWhenASourceThatNeedsFencingIsBack() {
-        var target = OneNode.withGraces();
+        var target = OneNode.member();
         target.story.configure(Story.primitive("db", "isolation", "fence")).started("n2", 1, "db")
                 .migrate("n2", "n1");
         target.story.ended(1, 0);
         target.story.apply(Story.lost("n2", 1));
-        target.story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        target.story.apply(Story.joined("n2", 2, Story.TRAITS));
 
         target.observeState();
 

@@ -7,6 +7,7 @@ import static org.quorate.state.Story.n;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.quorate.agent.AgentOutcome;
@@ -57,21 +58,15 @@ final class OneNode {
         return member(outside(new Story()), Story.TRAITS);
     }
 
-    /** A member of a cluster whose nodes all have this version. */
-    static OneNode upgraded() {
-        return member(new OneNode(new Story(), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING),
-                Story.UPGRADED);
-    }
-
     /** A member with a lease, beside one other node. */
     static OneNode ofTwo() {
-        var node = new OneNode(Story.withGraces(2), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING);
+        var node = new OneNode(Story.ofMembers(2), "life-n1-1", Story.TRAITS, Inheritance.NOTHING);
         return node.restarted(Inheritance.NOTHING);
     }
 
     /** The same under the rules of a pair. */
     static OneNode ofPair() {
-        return new OneNode(Story.ofPair(), "life-n1-1", Story.UPGRADED, Inheritance.NOTHING)
+        return new OneNode(Story.ofPair(), "life-n1-1", Story.TRAITS, Inheritance.NOTHING)
                 .restarted(Inheritance.NOTHING);
     }
 
@@ -99,16 +94,9 @@ final class OneNode {
         return node;
     }
 
-    static OneNode withGraces() {
-        var node = upgraded();
-        node.story.apply(new Command.TurnOnGraces(Story.NOON));
-        node.observeState();
-        return node;
-    }
-
-    /** A member with graces, on a machine with those means. Its incarnation is the second. */
+    /** A member on a machine with those means. Its incarnation is the second. */
     static OneNode on(NodeStatus.Traits traits, LocalState.Pausing pausing) {
-        var node = outside(Story.withGraces(3));
+        var node = outside(Story.ofMembers(3));
         node.local = LocalState
                 .initial(new LocalState.Self(n("n1"), "life-n1-2", traits, Inheritance.NOTHING, pausing));
         node.rejoin();
@@ -127,6 +115,11 @@ final class OneNode {
         var next = new OneNode(story, "life-n1-2", local.self().traits(), inheritance);
         next.rejoin();
         return next;
+    }
+
+    /** The next daemon, which finds the holds of this one with that deadline. */
+    OneNode restarted(long deadline) {
+        return restarted(new Inheritance(new GuardOrders(deadline, orders.holds()), Set.of()));
     }
 
     /** Shows the state to a node that is not a member in it, commits its join, and gives it a lease. */
@@ -187,6 +180,19 @@ final class OneNode {
     List<NodeEffect> pass(Duration time) {
         now += time.toNanos();
         return tell(new NodeEvent.Woken());
+    }
+
+    /** The executor finds that the resources would end as their terms promise. */
+    OneNode examined() {
+        tell(new NodeEvent.Examined(all(NodeEffect.Examine.class).getFirst().basedOn(), Set.of()));
+        return this;
+    }
+
+    /** Has every resource stopped, and not paused, when the lease ends. */
+    OneNode stopping() {
+        story.crm("rsc_defaults on-lease-loss=stop");
+        observeState();
+        return this;
     }
 
     /** Reports the result of the action with that number. */

@@ -22,7 +22,7 @@ import org.quorate.state.Story;
 /** Stories in which an operator's command comes before the node has finished with an earlier event. */
 class OvertakenOnNodeTest {
 
-    private final OneNode node = OneNode.withGraces();
+    private final OneNode node = OneNode.member();
     private final Story story = node.story;
 
     /** The node has not seen the state with that report yet. */
@@ -120,7 +120,7 @@ class OvertakenOnNodeTest {
         node.ended(1, ExitCode.NOT_RUNNING);
         story.apply(node.commands().getFirst());
         story.started("n2", 1, "db").apply(lost("n2", 1));
-        story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        story.apply(Story.joined("n2", 2, Story.TRAITS));
         assertThat(story.adopt(fresh(start("n1", 2, "db")))).isInstanceOf(Outcome.Accepted.class);
 
         story.refresh("db");

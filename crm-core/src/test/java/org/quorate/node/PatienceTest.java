@@ -31,7 +31,7 @@ import org.quorate.state.Story;
 /** What a node with graces does without a lease. Killing ends {@code db}; {@code data} needs fencing. */
 class PatienceTest {
 
-    private final OneNode node = OneNode.withGraces();
+    private final OneNode node = OneNode.member();
     private final Story story = node.story.configure(primitive("data", "isolation", "fence"));
 
     private void paused() {

@@ -15,7 +15,7 @@ import org.quorate.state.Story;
 /** What a node must not pause, because a resume starts an address without asking anybody. */
 class PausingTest {
 
-    private final OneNode node = OneNode.withGraces().running("db");
+    private final OneNode node = OneNode.member().running("db");
     private final Story story = node.story;
 
     private void isStoppedWhenTheLeaseEnds() {

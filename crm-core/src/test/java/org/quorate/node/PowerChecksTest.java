@@ -21,7 +21,7 @@ import org.quorate.state.work.Work;
 /** How n1 learns that n2, which was lost with {@code db}, is off. */
 class PowerChecksTest {
 
-    private final OneNode node = OneNode.withGraces();
+    private final OneNode node = OneNode.member();
 
     @BeforeEach
     void configureADevice() {
@@ -69,7 +69,7 @@ class PowerChecksTest {
         var first = questions().getFirst();
         node.story.set("n3", "rack", "a");
         assertThat(questions()).isEmpty();
-        node.story.apply(Story.joined("n2", 2, Story.UPGRADED));
+        node.story.apply(Story.joined("n2", 2, Story.TRAITS));
         node.story.apply(lost("n2", 2));
         assertThat(questions()).hasSize(1);
 

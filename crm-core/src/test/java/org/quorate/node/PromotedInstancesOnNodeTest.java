@@ -5,17 +5,14 @@ import static org.quorate.state.Story.fresh;
 import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.lost;
 import static org.quorate.state.Story.n;
-import static org.quorate.state.Story.probe;
 import static org.quorate.state.Story.start;
 
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.quorate.agent.ExitCode;
 import org.quorate.membership.Owner;
 import org.quorate.model.Role;
-import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.Story;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Task;
@@ -53,7 +50,7 @@ class PromotedInstancesOnNodeTest {
         var node = with(OneNode.member()).running("db:0").running("db:1");
         node.story.adopt(fresh(promote("n1", "db:0")));
         node.observeState();
-        assertThat(node.begun()).isEqualTo("promote db:0");
+        assertThat(node.examined().begun()).isEqualTo("promote db:0");
 
         node.pass(OneNode.LEASE);
 
@@ -71,7 +68,8 @@ class PromotedInstancesOnNodeTest {
         node.story.adopt(fresh(run("n2", "db:1", Task.DEMOTE, Role.UNPROMOTED)),
                 fresh(promote("n1", "db:0"), 1));
         node.observeState();
-        assertThat(node.begun()).isEmpty();
+        assertThat(node.examined().begun()).isEmpty();
+
         node.story.ended(1, 0);
         node.observeState();
 
@@ -111,23 +109,21 @@ class PromotedInstancesOnNodeTest {
     /** Another node waits only until the inherited deadline. */
     @Test
     void aPromotedLeftoverKeepsItsDeadlineIfAnotherInstanceIsPromoted() {
-        var node = with(OneNode.upgraded());
+        var node = with(OneNode.member());
         node.story.started("n1", 1, "db:0").adopt(fresh(promote("n1", "db:0")));
         node.story.ended(1, 0);
-        var restarted = node.restarted(new Inheritance.Unlisted(MINUTE));
+        node.observeState();
+        var restarted = node.restarted(MINUTE);
         restarted.story.started("n2", 1, "db:1").adopt(fresh(promote("n2", "db:1")));
-        restarted.story.adopt(Story.carried(restarted.story.action(1)), fresh(probe("n1", 2, "db:0")));
         restarted.observeState();
 
-        restarted.ended(2, ExitCode.PROMOTED);
-        restarted.commit();
-
+        assertThat(letGo(restarted)).isEqualTo("demote db:0, stop db:0");
         assertThat(restarted.local.holds().of(Story.r("db:0")).orElseThrow().cap()).isEqualTo(MINUTE);
     }
 
     @Test
     void aPromotionOfAnEscapedInstanceWaitsUntilTheLogKnowsThatItNeedsFencing() {
-        var node = with(OneNode.withGraces()).running("db:0");
+        var node = with(OneNode.member()).running("db:0");
         node.story.adopt(fresh(promote("n1", "db:0")));
         long index = node.story.state().position().index();
 
@@ -145,7 +141,7 @@ class PromotedInstancesOnNodeTest {
 
     @Test
     void aPromotionOfATrackedInstanceCostsNoEntry() {
-        var node = with(OneNode.withGraces()).running("db:0");
+        var node = with(OneNode.member()).running("db:0");
         node.story.adopt(fresh(promote("n1", "db:0")));
         node.observeState();
 

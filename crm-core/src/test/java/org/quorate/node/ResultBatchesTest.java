@@ -12,16 +12,14 @@ import org.quorate.model.Resource;
 import org.quorate.node.NodeEffect.Submit;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** Batches of results. One entry per result would keep the log busier than the agents. */
 class ResultBatchesTest {
 
     private static final int MANY = 30;
 
-    private final OneNode node = OneNode.upgraded();
+    private final OneNode node = OneNode.member();
 
     /** Many probes end before any result is in the log. */
     private List<Submit> probed() {
@@ -55,15 +53,5 @@ class ResultBatchesTest {
                 .allMatch(Activity.Inactive.class::isInstance);
         node.observeState();
         assertThat(node.local.outbox().open()).isEmpty();
-    }
-
-    @Test
-    void resultsAreNotBatchedWithAnOlderNode() {
-        var old = new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
-                FeatureLevel.RESULTS_TOGETHER - 1);
-        node.story.apply(Story.joined("n4", 1, old));
-
-        assertThat(probed()).hasSize(MANY).extracting(Submit::command)
-                .allMatch(Command.ActionResult.class::isInstance);
     }
 }

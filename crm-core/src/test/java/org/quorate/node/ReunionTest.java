@@ -42,7 +42,7 @@ class ReunionTest {
     void dataWaitsFromTheOwnersJoinUntilItsReport() {
         rejoin(UNFENCED);
 
-        story.apply(joined("n2", 2, Story.UPGRADED));
+        story.apply(joined("n2", 2, Story.TRAITS));
         assertThat(probesWithin(3000)).isFalse();
         story.adopt(carried(story.action(1)), fresh(probe("n2", 2, "db")));
         assertThat(probesWithin(15_000)).isFalse();

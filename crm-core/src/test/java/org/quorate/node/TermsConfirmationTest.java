@@ -25,7 +25,7 @@ class TermsConfirmationTest {
 
     private static final String DB = "primitive db ocf:quorate:Dummy meta ";
 
-    private OneNode node = OneNode.withGraces();
+    private OneNode node = OneNode.member();
 
     private List<Set<ResourceId>> examinedAfter(String... statements) {
         node.story.crm(statements);
@@ -116,7 +116,7 @@ class TermsConfirmationTest {
     @Test
     void nothingIsPromisedForWhatStillHasTheDeadlinesOfTheLastIncarnation() {
         node.running("db");
-        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node = node.restarted(new Inheritance(node.orders(), Set.of()));
         node.story.ran(probe("n1", 2, "db"), 0).ran(probe("n2", 1, "db"), 0);
         assertThat(examinedAfter(DB + "grace=1s")).containsExactly(Set.of());
 
@@ -128,7 +128,7 @@ class TermsConfirmationTest {
     @Test
     void whatIsHeldOverAndOnItsWayDownIsConfirmedAfterwardsAndNeedsNoFencing() {
         node.running("db");
-        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node = node.restarted(new Inheritance(node.orders(), Set.of()));
         node.given(fresh(probe("n1", 2, "db"))).ended(1, ExitCode.ERROR);
         var failure = node.submitted().getLast();
         node.pass(OneNode.LEASE);
@@ -150,7 +150,7 @@ class TermsConfirmationTest {
     @Test
     void noConfirmationWaitsForWhatIsHeldOverWhileAnotherNodeMayOwnIt() {
         node.running("db");
-        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node = node.restarted(new Inheritance(node.orders(), Set.of()));
         node.pass(OneNode.LEASE);
         node.renew();
         node.story.ran(probe("n1", 2, "db"), 0).ran(probe("n2", 1, "db"), 0);
@@ -184,7 +184,7 @@ class TermsConfirmationTest {
     @Test
     void termsThatAreNewerThanTheExaminationAreNotJudgedByIt() {
         node.running("db");
-        node = node.restarted(new Inheritance.Listed(node.orders(), Set.of()));
+        node = node.restarted(new Inheritance(node.orders(), Set.of()));
         node.story.ran(probe("n1", 2, "db"), 0).ran(probe("n2", 1, "db"), 0).apply(lost("n2", 1));
         examinedAfter(DB + "grace=1s");
         long examined = node.story.state().position().index();

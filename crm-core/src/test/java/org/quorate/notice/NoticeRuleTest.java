@@ -33,7 +33,7 @@ class NoticeRuleTest {
     private static final Notice REBOOT = new Notice("r", Notice.Kind.REBOOT, Duration.ZERO, LATER, false,
             true);
 
-    private Rehearsal cluster = settled(Story.withGraces(3));
+    private Rehearsal cluster = settled(Story.ofMembers(3));
 
     private static Rehearsal settled(Story story) {
         var rehearsal = new Rehearsal(story.state(), Story.NOON, List.of());

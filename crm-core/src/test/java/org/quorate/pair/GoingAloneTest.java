@@ -179,7 +179,7 @@ class GoingAloneTest extends PairFixture {
 
     @Test
     void theLeaderOfTwoNewNodesProposesThePairOnceASecond() {
-        story = Story.withGraces(2);
+        story = Story.ofMembers(2);
         var proposal = new PairEffect.Propose(new Command.FormPair(Story.PAIR, NOON));
         assertThat(lookAfter(LOOK)).isEmpty();
 
@@ -189,7 +189,7 @@ class GoingAloneTest extends PairFixture {
         assertThat(lookAfter(Duration.ofMillis(900))).isEmpty();
         assertThat(lookAfter(LOOK)).containsExactly(proposal);
         assertThat(PairController.isConcerned(story.state())).isTrue();
-        assertThat(PairController.isConcerned(Story.withGraces(3).state())).isFalse();
+        assertThat(PairController.isConcerned(Story.ofMembers(3).state())).isFalse();
     }
 
     @Test

@@ -141,7 +141,7 @@ class PairControllerTest extends PairFixture {
         assertThat(step(closed())).filteredOn(PairEffect.GoAlone.class::isInstance).singleElement().asString()
                 .contains("OUT");
         state = closing;
-        assertThat(step(closed(Story.joined("n2", 2, Story.UPGRADED)))).contains(new PairEffect.Reopen());
+        assertThat(step(closed(Story.joined("n2", 2, Story.TRAITS)))).contains(new PairEffect.Reopen());
     }
 
     private void awaitThird(NodeStatus.Kind kind) {

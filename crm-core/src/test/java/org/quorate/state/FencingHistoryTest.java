@@ -24,13 +24,13 @@ class FencingHistoryTest {
 
     @Test
     void keepsTheLastSuccessOfEachNode() {
-        assertThat(afterManyAttemptsOnAnotherNode(Story.withGraces(3))).hasSize(Fencing.HISTORY + 1)
+        assertThat(afterManyAttemptsOnAnotherNode(Story.ofMembers(3))).hasSize(Fencing.HISTORY + 1)
                 .startsWith(LAST);
     }
 
     @Test
     void isThatOfTheReleasesInAClusterWithoutGraces() {
-        assertThat(afterManyAttemptsOnAnotherNode(Story.ofMembers(3))).hasSize(Fencing.HISTORY)
+        assertThat(afterManyAttemptsOnAnotherNode(Story.ofEarlier(1, 3))).hasSize(Fencing.HISTORY)
                 .doesNotContain(LAST);
     }
 }

@@ -25,7 +25,7 @@ class LayoutChangeTest {
 
     @Test
     void theLogAndSnapshotsKeepTheLayout() {
-        var story = Story.ofUpgraded(3);
+        var story = Story.ofMembers(3);
 
         story.apply(CommandCodec
                 .decode(CommandCodec.encode(story.edit(new ConfigurationEdit.PutResource(WRITTEN)))));
@@ -36,9 +36,9 @@ class LayoutChangeTest {
 
     @Test
     void layoutsAreDroppedWhileAnOlderNodeRemains() {
-        var newer = Story.ofMembers(3).configure(WRITTEN);
+        var newer = Story.ofEarlier(1, 3).configure(WRITTEN);
 
-        assertThat(newer.state()).isEqualTo(Story.ofMembers(3).configure(PLAIN).state());
+        assertThat(newer.state()).isEqualTo(Story.ofEarlier(1, 3).configure(PLAIN).state());
     }
 
     /** The digest of the parameters decides about restarts. */
@@ -50,7 +50,7 @@ class LayoutChangeTest {
     }
 
     private static String digest(Resource resource) {
-        var situation = Situation.of(Story.ofUpgraded(3).configure(resource).state(), Story.NOON);
+        var situation = Situation.of(Story.ofMembers(3).configure(resource).state(), Story.NOON);
         return DefinitionDigests.of(situation.attributes(),
                 situation.configuration().primitive(resource.id()).orElseThrow(),
                 situation.nodes().values().iterator().next().facts(), Story.start("n1", 1, "db"));

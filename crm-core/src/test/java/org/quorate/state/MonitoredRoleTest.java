@@ -19,7 +19,7 @@ import org.quorate.state.work.Work;
 /** Which role a recurring monitor is held to when the log's own knowledge is missing or wrong. */
 class MonitoredRoleTest {
 
-    private Story story = Story.withGraces(2);
+    private Story story = Story.ofMembers(2);
 
     private void monitorSays(ActionId monitor, int sequence, ExitCode code) {
         story.apply(new Command.MonitorChanged(n("n1"), i(1), r("db"), "monitor_10000", sequence,
@@ -51,11 +51,11 @@ class MonitoredRoleTest {
                 .isEqualTo(new Activity.Failing(Role.PROMOTED, "monitor_10000"));
     }
 
-    /** Without graces a node may run version 0.1, which counts the recovery. All nodes must count alike. */
+    /** Version 0.1 counts the recovery, and its entries keep their meaning. */
     @ParameterizedTest
     @CsvSource({"true, 1", "false, 2"})
     void aRecoveryBetweenARefreshAndItsProbeIsNoFailureOnceGracesAreOn(boolean hasGraces, int counted) {
-        story = hasGraces ? Story.withGraces(2) : Story.ofUpgraded(2);
+        story = hasGraces ? Story.ofMembers(2) : Story.ofEarlier(RuleChange.LAYOUTS.level(), 2);
         var monitor = promotedAndRefreshed();
 
         monitorSays(monitor, 1, ExitCode.ERROR);

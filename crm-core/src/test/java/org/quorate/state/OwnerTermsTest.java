@@ -27,6 +27,10 @@ class OwnerTermsTest {
 
     private static final Duration USUAL = Duration.ofMillis(515);
 
+    private static Story withoutGraces(int nodes) {
+        return Story.ofEarlier(RuleChange.LAYOUTS.level(), nodes);
+    }
+
     private static PossibleOwner owner(Story story) {
         return story.resource("db").owners().getFirst();
     }
@@ -41,7 +45,7 @@ class OwnerTermsTest {
 
     @Test
     void aChangeToAtMostOneMakesTheWaitEndless() {
-        var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"))
+        var story = withoutGraces(2).configure(primitive("db", "exclusivity", "at-least-one"))
                 .started("n1", 1, "db");
 
         exclusivity(story, "at-most-one");
@@ -51,7 +55,7 @@ class OwnerTermsTest {
 
     @Test
     void aChangeToAtLeastOneMakesTheWaitEndless() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
 
         exclusivity(story, "at-least-one");
 
@@ -60,7 +64,7 @@ class OwnerTermsTest {
 
     @Test
     void aNewStartIsUnderTheNewContract() {
-        var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"))
+        var story = withoutGraces(2).configure(primitive("db", "exclusivity", "at-least-one"))
                 .started("n1", 1, "db");
         exclusivity(story, "at-most-one");
 
@@ -73,7 +77,7 @@ class OwnerTermsTest {
 
     @Test
     void anAtLeastOneStartClearsNoLostOwners() {
-        var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"))
+        var story = withoutGraces(2).configure(primitive("db", "exclusivity", "at-least-one"))
                 .started("n1", 1, "db");
         story.apply(lost("n1", 1));
         story.started("n2", 1, "db");
@@ -85,7 +89,7 @@ class OwnerTermsTest {
 
     @Test
     void aProbingNodeMayStillFollowTheOldQuorumPolicy() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "no-quorum-policy", "freeze");
         story.apply(joined("n1", 2));
         story.adopt(fresh(probe("n1", 2, "db")));
@@ -99,7 +103,7 @@ class OwnerTermsTest {
 
     @Test
     void aProbingNodeMayStillUseTheLongerLease() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "failure-detection", "2s");
         story.apply(joined("n1", 2));
         story.adopt(fresh(probe("n1", 2, "db")));
@@ -112,7 +116,7 @@ class OwnerTermsTest {
 
     @Test
     void aProbingNodeMayStillUseTheOldExclusivity() {
-        var story = Story.ofMembers(2).configure(primitive("db", "exclusivity", "at-least-one"));
+        var story = withoutGraces(2).configure(primitive("db", "exclusivity", "at-least-one"));
         story.apply(joined("n1", 2));
         story.adopt(fresh(probe("n1", 2, "db")));
         exclusivity(story, "at-most-one");
@@ -124,7 +128,7 @@ class OwnerTermsTest {
 
     @Test
     void aRepeatedProbeKeepsTheOwnersWait() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "no-quorum-policy", "freeze");
         set(story, "no-quorum-policy", "stop");
         story.started("n1", 1, "db");
@@ -138,7 +142,7 @@ class OwnerTermsTest {
     /** The node leaves before its probes, so it does not know what the previous incarnation left running. */
     @Test
     void leavingDoesNotClearEarlierIncarnations() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
         story.apply(joined("n1", 2));
         story.apply(new Command.NodeLeaving(n("n1"), i(2), NOON));
         story.apply(new Command.NodeLeft(n("n1"), i(2), NOON));
@@ -151,7 +155,7 @@ class OwnerTermsTest {
 
     @Test
     void aNewIncarnationUsesOnlyTheTimingsSinceItsJoin() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "no-quorum-policy", "freeze");
         set(story, "no-quorum-policy", "stop");
         story.apply(joined("n1", 2));
@@ -164,7 +168,7 @@ class OwnerTermsTest {
 
     @Test
     void whileItsDaemonRestartsALongerLeaseComesOnTopOfTheWindow() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
         story.apply(new Command.NodeRestarting(n("n1"), i(1), Duration.ofSeconds(60), NOON));
 
         set(story, "failure-detection", "10s");
@@ -174,7 +178,7 @@ class OwnerTermsTest {
 
     @Test
     void enablingFencingMakesTheWaitForAFrozenLostNodeEndless() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "fencing-enabled", "false");
         set(story, "no-quorum-policy", "freeze");
         story.started("n1", 1, "db");
@@ -187,7 +191,7 @@ class OwnerTermsTest {
 
     @Test
     void theAgentCannotChangeWhileTheResourceMayRun() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
         var other = new org.quorate.model.Resource.Primitive(r("db"),
                 new org.quorate.model.AgentName("ocf", "quorate", "Filesystem"), java.util.List.of(),
                 java.util.List.of(), java.util.List.of());
@@ -203,7 +207,7 @@ class OwnerTermsTest {
 
     @Test
     void theAgentCannotChangeByRecreatingARunningResource() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
         story.delete("db");
         var other = new org.quorate.model.Resource.Primitive(r("db"),
                 new org.quorate.model.AgentName("ocf", "quorate", "Filesystem"), java.util.List.of(),
@@ -215,7 +219,7 @@ class OwnerTermsTest {
 
     @Test
     void failureDetectionIsNotLoweredSoFarThatLeasesEndAtOnce() {
-        var story = Story.ofMembers(2).started("n1", 1, "db");
+        var story = withoutGraces(2).started("n1", 1, "db");
         set(story, "failure-detection", "10s");
 
         assertThat(story.apply(story.edit(property("failure-detection", "3999ms"))).toString())
@@ -226,7 +230,7 @@ class OwnerTermsTest {
 
     @Test
     void whereNothingRunsFailureDetectionIsSetAtWill() {
-        var story = Story.ofMembers(2);
+        var story = withoutGraces(2);
         set(story, "failure-detection", "60s");
 
         set(story, "failure-detection", "200ms");

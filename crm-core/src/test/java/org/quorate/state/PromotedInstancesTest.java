@@ -19,7 +19,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.Role;
 import org.quorate.model.edit.ConfigurationEdit;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Task;
@@ -29,7 +28,7 @@ class PromotedInstancesTest {
 
     private static final int PROMOTED = 8;
 
-    private final Story story = Story.ofUpgraded(3);
+    private final Story story = Story.ofMembers(3);
 
     @BeforeEach
     void oneInstanceOnEachNode() {
@@ -210,7 +209,7 @@ class PromotedInstancesTest {
     void aProbeThatFindsTheOnlyOnePromotedTakesItOver() {
         promoteTheFirst();
         story.apply(lost("n1", 1));
-        story.apply(joined("n1", 2, Story.UPGRADED));
+        story.apply(joined("n1", 2, Story.TRAITS));
 
         story.adopt(fresh(probe("n1", 2, "db:0")));
         story.ended(1, PROMOTED);
@@ -257,11 +256,5 @@ class PromotedInstancesTest {
         story.ended(1, 0);
 
         assertThat(story.resource("dbs").requests()).noneMatch(Request.Move.class::isInstance);
-    }
-
-    @Test
-    void promotedInstancesRequireUpgradedNodes() {
-        assertThat(FeatureLevel.neededFor(story.state().configuration()))
-                .isEqualTo(FeatureLevel.PROMOTED_INSTANCES);
     }
 }

@@ -66,10 +66,10 @@ class SetAttributesTest {
 
     @Test
     void attributesOfAnEarlierLifeChangeNothing() {
-        story.apply(ofLife(1, Map.of("master-db", "100")));
+        story.apply(ofLife(1, Map.of("ping", "100")));
         story.apply(joined("n1", 2));
 
-        assertThat(story.apply(ofLife(1, Map.of("master-db", "100", "x", "1"))))
+        assertThat(story.apply(ofLife(1, Map.of("ping", "100", "x", "1"))))
                 .isInstanceOf(Outcome.Refused.class);
         assertThat(story.node("n1").attributes()).isEmpty();
 

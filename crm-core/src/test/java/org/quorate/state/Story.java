@@ -46,8 +46,7 @@ public final class Story {
     public static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
     public static final ConfigurationChange.Origin ORIGIN = new ConfigurationChange.Origin("root", "n1",
             "crm");
-    public static final Traits TRAITS = new Traits(Kind.NODE, Isolation.GUARDIAN, 1);
-    public static final Traits UPGRADED = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST);
+    public static final Traits TRAITS = new Traits(Kind.NODE, Isolation.GUARDIAN, FeatureLevel.NEWEST);
     public static final Traits WATCHED = new Traits(Kind.NODE, Isolation.WATCHDOG, FeatureLevel.NEWEST,
             Boot.UNKNOWN, Duration.ofSeconds(2));
     public static final List<Voter> PAIR = Stream.of("n1", "n2")
@@ -55,38 +54,50 @@ public final class Story {
     public static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Reason REASON = Reason.of(Reason.Kind.NOT_RUNNING);
 
-    private ClusterState state = ClusterState.EMPTY;
+    private ClusterState state;
     private Outcome last = new Outcome.Duplicate();
     private int keys;
 
+    /** A new cluster of this version, which no node has joined yet. */
+    public Story() {
+        this(ClusterState.EMPTY.withPosition(new Position(0, 0, FeatureLevel.NEWEST)));
+    }
+
+    private Story(ClusterState first) {
+        state = first;
+    }
+
     /** Members n1, n2, ... in their first incarnation, and a primitive {@code db}. */
     public static Story ofMembers(int count) {
-        var story = new Story();
-        for (var i = 1; i <= count; i++) {
-            story.apply(joined("n" + i, 1));
-        }
-        return story.configure(primitive("db"));
+        return new Story().joinedBy(count, TRAITS);
     }
 
-    /** Like {@link #ofMembers}, with all nodes at the newest feature level. */
-    public static Story ofUpgraded(int count) {
-        var story = new Story();
-        for (var i = 1; i <= count; i++) {
-            story.apply(joined("n" + i, 1, UPGRADED));
-        }
-        return story.configure(primitive("db"));
+    /** The same in a log that has stored no level and has no graces. Its nodes report that level. */
+    public static Story ofEarlier(int level, int count) {
+        return new Story(ClusterState.EMPTY).joinedBy(count, traitsAt(level));
     }
 
-    /** Like {@link #ofUpgraded}, with graces turned on. */
-    public static Story withGraces(int count) {
-        var story = ofUpgraded(count);
+    /** The same in a cluster of the last release, as a rolling upgrade finds it. */
+    public static Story ofLastRelease(int count) {
+        var story = ofEarlier(FeatureLevel.NEWEST - 1, count);
         story.apply(new Command.TurnOnGraces(NOON));
         return story;
     }
 
-    /** Two members with graces, under the rules of a pair. */
+    public static Traits traitsAt(int level) {
+        return new Traits(Kind.NODE, Isolation.GUARDIAN, level);
+    }
+
+    private Story joinedBy(int count, Traits traits) {
+        for (var i = 1; i <= count; i++) {
+            apply(joined("n" + i, 1, traits));
+        }
+        return configure(primitive("db"));
+    }
+
+    /** Two members under the rules of a pair. */
     public static Story ofPair() {
-        var story = withGraces(2);
+        var story = ofMembers(2);
         story.apply(new Command.FormPair(PAIR, NOON));
         return story;
     }
@@ -98,6 +109,12 @@ public final class Story {
         assertThat(apply(edit(parsed.edits().toArray(ConfigurationEdit[]::new))))
                 .isInstanceOf(Outcome.Accepted.class);
         return this;
+    }
+
+    /** Declares the node lost, and lets all its graces end. */
+    public void loseForGood(String name) {
+        apply(lost(name, node(name).incarnation().value()));
+        apply(new Command.SilenceNoted(n(name), node(name).changedAt(), Duration.ofMinutes(10), NOON));
     }
 
     /** Sets a transient attribute. */

@@ -15,7 +15,7 @@ import org.quorate.model.ResourceId;
 /** Stories in which the log must not trust a node's guardian, or its leave, to have ended a resource. */
 class UnprovedOwnersTest {
 
-    private final Story story = Story.withGraces(2).started("n1", 1, "db");
+    private final Story story = Story.ofMembers(2).started("n1", 1, "db");
 
     private void leave(String node) {
         story.apply(new Command.NodeLeaving(n(node), i(1), NOON));

@@ -18,6 +18,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Reason;
@@ -115,7 +116,8 @@ class ReadinessTest {
 
     private static NodeStatus status(Presence presence) {
         return new NodeStatus(FIRST, "life", presence,
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, 1),
+                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
+                        FeatureLevel.NEWEST),
                 new TreeMap<>(),
                 Instant.EPOCH, 1, Duration.ZERO);
     }

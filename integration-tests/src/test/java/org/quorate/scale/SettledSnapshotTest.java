@@ -28,6 +28,7 @@ import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.ActionId;
 
 /** The snapshot size of a large idle cluster, with a status for each resource on each node. */
@@ -76,7 +77,8 @@ class SettledSnapshotTest {
 
     private static NodeStatus member(int number) {
         return new NodeStatus(new Incarnation(number), "life-of-" + number, NodeStatus.Presence.MEMBER,
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.WATCHDOG, 1),
+                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.WATCHDOG,
+                        FeatureLevel.NEWEST),
                 new TreeMap<>(), ScaleCib.NOW, number, TAKEOVER_WAIT);
     }
 

@@ -26,7 +26,6 @@ import org.quorate.simulation.world.Site;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.ownership.FoundDetection;
 
 /** Clusters whose daemons report their stalls. In all other runs the failure detection is the operator's. */
 class FoundDetectionSimulationTest {
@@ -50,7 +49,7 @@ class FoundDetectionSimulationTest {
                     by.boot());
             delays.put(by, own);
             long age = by.boot() - startedAt.computeIfAbsent(by, Site::boot);
-            if (raisedAfter == NEVER && FoundDetection.isInUse(by.state())) {
+            if (raisedAfter == NEVER && by.state().configuration().foundDetection().isPresent()) {
                 raisedAfter = age;
             }
             if (by.boot() > reportedAt.getOrDefault(by, 0L) + millis(200)) {

@@ -14,31 +14,24 @@ import org.junit.jupiter.api.io.TempDir;
 class GuardianInNamespaceTest {
 
     @Test
-    void killsTheDaemonThenResourcesThenRemovesAddresses(@TempDir Path folder) throws IOException {
+    void killsResourcesAndRemovesTheirAddresses(@TempDir Path folder) throws IOException {
         try (var node = Namespace.in(folder)) {
             var run = node.runFolder();
             node.run("export QUORATE_NODE=ns-test");
-            node.run("setsid sleep 1000 & echo $! >'" + folder + "/daemon'; kill -STOP $!");
             node.run("QUORATE_RESOURCE=web setsid sleep 1000 & echo $! >'" + folder + "/service'");
             node.run("export OCF_RESOURCE_INSTANCE=edge");
             node.agent("IPaddr", "start", "ip=10.9.0.6");
             node.run("export OCF_RESOURCE_INSTANCE=vip");
             node.agent("IPaddr", "start", "ip=10.9.0.5");
-            Files.writeString(run.resolve("exempt"), "edge\n");
-            var daemon = Files.readString(folder.resolve("daemon")).strip();
-            var ticks = Files.readString(Path.of("/proc", daemon, "stat")).split(" ", -1)[21];
-            var line = "0000000000000000001 " + daemon + " " + ticks + "\n";
-            Files.writeString(run.resolve("deadline"), line + line);
+            order(run, "1", "web kill - 0\nvip kill - 0\n");
 
-            var ended = node.run(
-                    "perl '" + Namespace.GUARDIAN + "' '" + run
-                            + "' ns-test -");
+            var ended = node.run("perl '" + Namespace.GUARDIAN + "' '" + run
+                    + "' ns-test -");
 
             assertThat(ended.status()).isZero();
             assertThat(ended.text()).matches("watching \\d+\n");
             assertThat(Files.readString(run.resolve("guardian.log"))).containsSubsequence(
-                    "killed the daemon pid=" + daemon, "addresses=1", "gave up resources");
-            assertThat(runs(daemon)).isFalse();
+                    "addresses=1", "gave up resources");
             assertThat(runs(Files.readString(folder.resolve("service")).strip())).isFalse();
             assertThat(node.run("ip -o addr show dev v0").text()).doesNotContain("10.9.0.5/")
                     .contains("10.9.0.6/");
@@ -52,8 +45,7 @@ class GuardianInNamespaceTest {
         try (var node = Namespace.in(folder)) {
             var uptime = Files.readString(Path.of("/proc/uptime")).split("\\.", 2)[0];
             Files.writeString(folder.resolve("uptime"), "1.00 1.00\n");
-            var line = uptime + "000 999999999 1\n";
-            Files.writeString(node.runFolder().resolve("deadline"), line + line);
+            order(node.runFolder(), uptime + "000", "vip kill - 0\n");
             node.run("ip addr add 10.9.0.5/24 dev v0; echo 10.9.0.5/24 v0 >'" + node.addresses() + "/vip'");
 
             var ended = node.run("mount --bind '" + folder + "/uptime' /proc/uptime; timeout 10 perl '"
@@ -64,6 +56,13 @@ class GuardianInNamespaceTest {
             assertThat(node.run("cat /proc/uptime; ip -o addr show dev v0").text()).startsWith("1.00")
                     .doesNotContain("10.9.0.5/");
         }
+    }
+
+    /** Writes the orders of a daemon that has ended. */
+    private static void order(Path run, String baseMs, String holds) throws IOException {
+        var line = baseMs + " 999999999 1\n";
+        Files.writeString(run.resolve("deadline"), line + line);
+        Files.writeString(run.resolve("holds"), "0 0 0\n" + line + holds);
     }
 
     private static boolean runs(String pid) throws IOException {

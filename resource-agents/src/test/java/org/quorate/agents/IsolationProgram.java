@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
@@ -60,10 +61,11 @@ final class IsolationProgram {
     public static void main(String[] arguments) throws Exception {
         var program = new IsolationProgram(Path.of(arguments[0]));
         program.start();
+        var resources = List.of("found", "told", "there", "foreign", "named", "plain", "begun", "route",
+                "rule");
         switch (arguments[1]) {
-            case "daemon" -> program.isolate(
-                    List.of("found", "told", "there", "foreign", "named", "plain", "begun", "route", "rule"));
-            case "guardian" -> program.callGuardian();
+            case "daemon" -> program.isolate(resources);
+            case "guardian" -> program.callGuardian(resources);
             default -> throw new IllegalArgumentException(arguments[1]);
         }
         program.shell(ADDRESSES + " >left; { ip route; ip rule; } >routes");
@@ -81,7 +83,6 @@ final class IsolationProgram {
         run("foreign", AgentAction.START, FOREIGN, Map.of());
         Files.writeString(folder.resolve("exempt"), "ip addr add 10.9.0.23/24 dev v0");
         run("exempt", AgentAction.START, FOREIGN, Map.of());
-        Files.writeString(settings.folders().run().resolve("exempt"), "exempt\n");
         shell("ip addr add 10.9.0.24/24 dev v0");
         // The second address of each stands for an administrator's, added during the start.
         Files.writeString(folder.resolve("named"),
@@ -127,7 +128,10 @@ final class IsolationProgram {
         }
     }
 
-    private void callGuardian() throws Exception {
+    private void callGuardian(List<String> resources) throws Exception {
+        Files.writeString(settings.folders().run().resolve("holds"), resources.stream()
+                .map(resource -> resource + " kill - 0\n")
+                .collect(Collectors.joining("", "0 0 0\n1 0 0\n", "")));
         Files.writeString(settings.folders().run().resolve("deadline"), "1 0 0\n1 0 0\n");
         shell("perl '" + Namespace.GUARDIAN + "' '"
                 + settings.folders().run() + "' " + settings.nodeToken() + " - now");

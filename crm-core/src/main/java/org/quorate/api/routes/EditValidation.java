@@ -133,15 +133,14 @@ final class EditValidation {
                 .toList();
     }
 
-    /** Finds features that nodes of an older version would misread. */
+    /** Finds what the nodes of the last release would misread. */
     private Optional<Problem> unreadable(Configuration after) {
-        var old = FeatureLevel.below(control.state(), FeatureLevel.neededFor(after));
-        return old.isEmpty()
+        var old = FeatureLevel.awaited(control.state());
+        return old.isEmpty() || !FeatureLevel.isNewestNeededFor(after)
                 ? Optional.empty()
-                : Optional.of(new Problem("configuration",
-                        "it has clones, secrets or other features that the version on "
-                                + String.join(", ", old.stream().map(Object::toString).toList())
-                                + " does not know: upgrade that first"));
+                : Optional.of(new Problem("configuration", "it has isolation=watchdog, which the version on "
+                        + String.join(", ", old.stream().map(Object::toString).toList())
+                        + " does not know: upgrade that first"));
     }
 
     /** An arbiter runs nothing, and so need not have the agents. */

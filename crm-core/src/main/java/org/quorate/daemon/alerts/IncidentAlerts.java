@@ -19,7 +19,6 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * Follows the incidents apart from the history, which needs a disk. Every node does that, and one sends their
@@ -65,7 +64,7 @@ final class IncidentAlerts {
      */
     private boolean isSender(ClusterState state, Map<String, String> event) {
         var lost = event.getOrDefault("rsc", "").isEmpty() ? event.get("node") : "";
-        return areInUse(state) && state.nodes().entrySet().stream().filter(node -> node.getValue().isMember())
+        return state.nodes().entrySet().stream().filter(node -> node.getValue().isMember())
                 .min(Comparator
                         .comparing(
                                 (Map.Entry<NodeName, NodeStatus> node) -> node.getKey().value().equals(lost))
@@ -74,15 +73,10 @@ final class IncidentAlerts {
                 .filter(node -> node.getKey().equals(self)).isPresent();
     }
 
-    /** A sender of an earlier release would send nothing. */
-    private static boolean areInUse(ClusterState state) {
-        return FeatureLevel.of(state) >= FeatureLevel.LINKS;
-    }
-
     /** Whether one of Pacemaker's events is planned work, or is told by an incident or by another node. */
     boolean isDetail(Alert alert, Map<String, String> event, AppliedEntry entry) {
         var code = event.getOrDefault("rc", "0");
-        return alert.takesIncidents() && areInUse(entry.after()) && switch (event.getOrDefault("kind", "")) {
+        return alert.takesIncidents() && switch (event.getOrDefault("kind", "")) {
             case "node" -> !isReturn(entry) || !isSender(entry.after(), event);
             case "fencing" -> !isSender(entry.after(), event) || (code.equals("0")
                     ? isLost(entry, event) && alert.wants(Map.of("kind", "incident"))

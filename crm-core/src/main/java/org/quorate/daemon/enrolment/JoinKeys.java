@@ -2,7 +2,6 @@ package org.quorate.daemon.enrolment;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.keys.HeldKeys;
 import org.quorate.membership.keys.KeyEntry;
@@ -12,9 +11,6 @@ import org.quorate.state.Voter;
 public interface JoinKeys {
 
     HeldKeys held();
-
-    /** Why the cluster cannot take a restricted arbiter or a change of name yet. */
-    Optional<String> obstacle();
 
     /** Another data node that can admit machines. If only one node has the CA, this changes the keys. */
     Voter otherHost() throws IOException;

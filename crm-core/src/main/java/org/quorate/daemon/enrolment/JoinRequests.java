@@ -189,9 +189,7 @@ final class JoinRequests {
                 && applicant.place().kind() == NodeStatus.Kind.NODE) {
             return Optional.of(applicant.name() + " was an arbiter; first: crm cluster rotate-keys");
         }
-        return applicant.place().kind() == NodeStatus.Kind.ARBITER || applicant.formerly().isPresent()
-                ? joinKeys.obstacle()
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /** An awaited voter's name is free, unless another machine is just joining under it. */

@@ -2,7 +2,6 @@ package org.quorate.daemon.keys;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.util.Optional;
 import org.quorate.api.control.ClusterKeys;
 import org.quorate.daemon.enrolment.JoinKeys;
 import org.quorate.membership.NodeName;
@@ -18,11 +17,6 @@ public record KeptJoinKeys(KeyKeeper keeper, KeyExchange exchange) implements Jo
     @Override
     public HeldKeys held() {
         return exchange.keys().held();
-    }
-
-    @Override
-    public Optional<String> obstacle() {
-        return keeper.duties().obstacle();
     }
 
     @Override

@@ -3,7 +3,6 @@ package org.quorate.daemon.keys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -16,7 +15,6 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
-import org.quorate.state.ownership.FeatureLevel;
 
 /**
  * What the keys need, judged from the state and the keyring.
@@ -61,12 +59,6 @@ record KeyDuties(ClusterState state, Voters voters, Keyring keyring) {
     SortedSet<NodeName> members() {
         return names(voter -> state.nodes().containsKey(voter.name())
                 && state.nodes().get(voter.name()).isMember());
-    }
-
-    /** Why the log cannot have a keyring yet. */
-    Optional<String> obstacle() {
-        return FeatureLevel.below(state, FeatureLevel.KEYRING).stream().findFirst()
-                .map(node -> node + " runs an earlier release; upgrade it first (docs/operate/upgrade.md)");
     }
 
     Rotation rotation(ClusterKeys.Arbiters restricting) {

@@ -132,7 +132,7 @@ public final class KeyKeeper implements ClusterKeys, AutoCloseable {
         var duties = duties();
         try {
             boolean areEnding = Instant.now().plus(KeyDuties.RENEWAL).isAfter(keys.firstEnd(duties.all()));
-            if ((areEnding || duties.isRotationOwed()) && duties.obstacle().isEmpty()
+            if ((areEnding || duties.isRotationOwed())
                     && duties.members().contains(keys.held().self())) {
                 exchange.rotate(duties.rotation(Arbiters.AS_THEY_ARE));
                 LOG.info("the keys are changed why=\"{}\"",
@@ -176,14 +176,13 @@ public final class KeyKeeper implements ClusterKeys, AutoCloseable {
 
     /** Throws if the keys cannot be changed now. */
     KeyDuties ready() throws IOException {
-        var duties = duties();
-        var obstacle = keys.isSecure()
-                ? duties.obstacle()
-                : Optional.of("a cluster with security=insecure has no keys");
-        if (obstacle.isPresent() || !control.view().quorum().isQuorate()) {
-            throw new IOException(obstacle.orElse("this node has no quorum; see crm status"));
+        if (!keys.isSecure()) {
+            throw new IOException("a cluster with security=insecure has no keys");
         }
-        return duties;
+        if (!control.view().quorum().isQuorate()) {
+            throw new IOException("this node has no quorum; see crm status");
+        }
+        return duties();
     }
 
     @Override

@@ -110,12 +110,10 @@ public final class DcLoop implements AutoCloseable {
         var decided = Controller.withStoredMoves(Controller.step(dc, event, ages.now(dated)),
                 dated.stored());
         var now = ages.now(dated);
-        var newest = ages.dated(replicated.current());
-        var step = Controller.paced(Controller.unlessOvertaken(decided, newest.state(), now),
-                Duration.ofNanos(clock.nanos() - begun), now);
+        var step = Controller.paced(decided, Duration.ofNanos(clock.nanos() - begun), now);
         dc = step.state();
         if (dc.cluster().position().index() != dated.stored().position().index()) {
-            date(newest.stored());
+            date(replicated.current());
         }
         for (var effect : step.effects()) {
             switch (effect) {

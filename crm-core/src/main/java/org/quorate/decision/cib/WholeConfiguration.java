@@ -24,7 +24,6 @@ import org.quorate.model.edit.Layouts;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.validation.Validation;
 import org.quorate.rules.DefaultMonitors;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
@@ -54,14 +53,10 @@ final class WholeConfiguration {
 
     private final Situation situation;
     private final Set<ResourceId> frozen;
-    /** A DC of an earlier release would cancel them. A cluster without graces keeps its old rules. */
-    private final boolean hasDefaultMonitors;
 
     private WholeConfiguration(Situation situation, Set<ResourceId> frozen) {
         this.situation = situation;
         this.frozen = frozen;
-        hasDefaultMonitors = situation.state().hasGraces()
-                && FeatureLevel.of(situation.state()) >= FeatureLevel.EVIDENCE;
     }
 
     /** @param frozen the resources to leave alone */
@@ -138,10 +133,8 @@ final class WholeConfiguration {
         var operations = new ArrayList<Operation>();
         whole.operations().stream().filter(operation -> !isForStopped(operation))
                 .forEach(operation -> operations.add(operation(whole, operation)));
-        if (hasDefaultMonitors) {
-            DefaultMonitors.of(situation.configuration(), whole)
-                    .forEach(operation -> operations.add(operation(whole, operation)));
-        }
+        DefaultMonitors.of(situation.configuration(), whole)
+                .forEach(operation -> operations.add(operation(whole, operation)));
         return new Resource.Primitive(whole.id(), whole.agent(), List.of(), meta, operations,
                 whole.utilization(), whole.extras());
     }
@@ -160,7 +153,7 @@ final class WholeConfiguration {
     private List<NvSet> effective(Resource.Primitive primitive) {
         var all = situation.attributes().meta(primitive);
         var meta = forPolicy(all);
-        if (all.containsKey(MIGRATE) && FeatureLevel.of(situation.state()) >= FeatureLevel.CLONES
+        if (all.containsKey(MIGRATE)
                 && !runsOnATarget(primitive.id()) && !isCalledOff(primitive.id())) {
             meta.put(MIGRATE, all.get(MIGRATE));
         }

@@ -78,7 +78,7 @@ public final class DeviceTrust {
      * every node is upgraded no answer can be recorded, and none is demanded.
      */
     Set<String> unproved(FenceMethod method, NodeName node) {
-        return FeatureLevel.of(state) < FeatureLevel.EVIDENCE
+        return !FeatureLevel.isNewest(state)
                 ? Set.of()
                 : method.devices().stream()
                         .filter(device -> switchOf(device).isPresent() && finding(device, node).isEmpty())

@@ -124,9 +124,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         }
     }
 
-    /**
-     * With graces, no node is fenced for a resource that its guardian ends: waiting is as safe, and quicker.
-     */
+    /** No node is fenced for a resource that its guardian ends: waiting is as safe, and quicker. */
     static boolean isSpared(Situation situation, ResourceView resource, PossibleOwner owner) {
         return owner.terms().newest().filter(terms -> terms.guard() != Guard.WATCHDOG).isPresent()
                 && !situation.options().fencing().keepsWithoutQuorum()

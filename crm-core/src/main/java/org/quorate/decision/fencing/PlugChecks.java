@@ -88,7 +88,7 @@ public record PlugChecks(Map<Question, Turn> turns) {
     static List<Subject> subjects(ClusterState state, Instant now) {
         var configuration = state.configuration();
         if (configuration.primitives().stream().noneMatch(Primitive::isFenceDevice)
-                || FeatureLevel.of(state) < FeatureLevel.EVIDENCE
+                || !FeatureLevel.isNewest(state)
                 || !ClusterOptions.of(configuration).fencing().enabled()) {
             return List.of();
         }

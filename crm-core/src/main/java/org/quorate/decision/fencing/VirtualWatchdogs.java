@@ -115,7 +115,7 @@ public final class VirtualWatchdogs {
     private static boolean isVirtual(ClusterState state, NodeName node) {
         var status = state.nodes().get(node);
         return status != null && status.traits().watchdog() == WatchdogKind.VIRTUAL
-                && FeatureLevel.of(state) >= FeatureLevel.EVIDENCE;
+                && FeatureLevel.isNewest(state);
     }
 
     private static boolean areAbsent(ClusterState state) {

@@ -4,7 +4,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 
@@ -58,14 +57,10 @@ public final class Definitions {
         return stale;
     }
 
-    /**
-     * Whether the agent can reload all changes since the start. False while any node has a version without
-     * reload.
-     */
+    /** Whether the agent can reload all changes since the start. */
     public static boolean isReloadable(Situation situation, ResourceView resource, NodeView node) {
         var observed = resource.history().on(node.name());
-        if (observed.isEmpty() || isRestartAsked(resource, observed.get())
-                || FeatureLevel.of(situation.state()) < FeatureLevel.CLONES) {
+        if (observed.isEmpty() || isRestartAsked(resource, observed.get())) {
             return false;
         }
         var start = observed.get().known().operations().get(START);

@@ -106,7 +106,7 @@ public final class Unfencing {
         }
     }
 
-    /** The file of an earlier release has only the definition, and its age must do. */
+    /** The file of 0.3.0 has only the definition, and its age must do. */
     private static boolean isCutOffSince(Path mark, List<String> lines, Instant cutOffAt) throws IOException {
         return lines.size() < 2
                 ? Files.getLastModifiedTime(mark).toInstant().isBefore(cutOffAt)

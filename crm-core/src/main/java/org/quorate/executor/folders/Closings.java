@@ -72,7 +72,7 @@ public record Closings(Path run) {
 
     /**
      * Drops what an earlier daemon has left. Its holds and the records of pauses say all that the next one
-     * must know, and a daemon of an earlier release may have started a closed resource since.
+     * must know.
      */
     public static Closings afterAnotherDaemon(Path run) throws IOException {
         for (var folder : List.of("asked", "closed", "opening")) {

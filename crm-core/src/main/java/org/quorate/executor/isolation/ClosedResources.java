@@ -47,7 +47,7 @@ final class ClosedResources {
                 .anyMatch(mark -> mark.dueMs() > killedUpTo.getOrDefault(resource, 0L));
     }
 
-    /** Whether its hold says that it runs, though it does not. An earlier release leaves only a record. */
+    /** Whether its hold says that it runs, though it does not.  */
     boolean isUnnoticed(String resource) {
         return isIn(Hold.Stage.RUNNING, resource) && (records.has(resource) || isStruck(resource));
     }

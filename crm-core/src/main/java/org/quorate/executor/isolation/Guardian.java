@@ -20,7 +20,6 @@ import org.quorate.executor.linux.ProcessTable.Stat;
 import org.quorate.executor.tracking.OrphanAgents;
 import org.quorate.membership.priority.Threads;
 import org.quorate.node.isolation.GuardOrders;
-import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.status.GuardianTiming;
 import org.slf4j.Logger;
@@ -61,11 +60,8 @@ public final class Guardian implements AutoCloseable {
         this.runFolder = runFolder;
         this.program = program;
         this.files = files;
-        orders = files.listed().orElse(GuardOrders.NONE);
-        inheritance = files.unlisted() == Hold.NEVER
-                ? new Inheritance.Listed(orders,
-                        PauseRecords.in(runFolder).all())
-                : new Inheritance.Unlisted(files.unlisted());
+        orders = files.inherited();
+        inheritance = new Inheritance(orders, PauseRecords.in(runFolder).all());
         process = launch(program, runFolder);
     }
 
@@ -106,14 +102,11 @@ public final class Guardian implements AutoCloseable {
     private static long enforceInherited(OrderFiles files, GuardianProgram program, long since)
             throws IOException {
         long now = Posix.bootTime().toNanos();
-        var listed = files.listed().orElse(GuardOrders.NONE);
-        if (files.unlisted() <= now || listed.holds().keySet().stream()
+        var listed = files.inherited();
+        if (listed.holds().keySet().stream()
                 .anyMatch(id -> listed.isTooLateFor(id, now) && !listed.isTooLateFor(id, since))) {
             LOG.warn("an earlier run of the daemon missed a deadline: what was due is paused or killed");
             giveUp(program);
-        }
-        if (files.unlisted() <= now) {
-            files.dropUnlisted();
         }
         return now;
     }

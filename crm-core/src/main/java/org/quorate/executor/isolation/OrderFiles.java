@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.quorate.executor.folders.GuardianNotes;
+import org.quorate.executor.linux.Posix;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.GuardOrders;
 import org.quorate.node.isolation.Hold;
@@ -18,9 +19,6 @@ import org.quorate.state.Guard;
 
 /**
  * The guardian's orders in the run folder. {@code Orders.pm} describes the files. Not thread-safe.
- *
- * <p>Earlier releases read and write only {@code deadline}. So the holds count only while that file has the
- * start ticks of their writer.
  */
 final class OrderFiles implements AutoCloseable {
 
@@ -40,7 +38,7 @@ final class OrderFiles implements AutoCloseable {
     private Optional<Line> replaced = Optional.empty();
     /** The holds that this daemon has written. */
     private Optional<SortedMap<ResourceId, Hold>> holds = Optional.empty();
-    private Optional<GuardOrders> inherited = Optional.empty();
+    private GuardOrders inherited = GuardOrders.NONE;
 
     /** @param baseMs 0 for none */
     private record Line(long baseMs, long pid, long startTicks) {
@@ -85,9 +83,9 @@ final class OrderFiles implements AutoCloseable {
             var own = Line.parse(lines.get(1));
             var valid = written.equals(Line.parse(lines.get(0))) ? own : written;
             if (valid.startTicks() == own.startTicks()) {
-                inherited = Optional.of(new GuardOrders(
+                inherited = new GuardOrders(
                         valid.baseMs() == 0 ? GuardOrders.NO_BASE : valid.baseMs() * NANOS_PER_MS,
-                        parse(lines.subList(2, lines.size()))));
+                        parse(lines.subList(2, lines.size())));
                 var line = new Line(valid.baseMs(), NO_DAEMON, valid.startTicks());
                 // The holds may name that very line as replaced, and the dead daemon in its place.
                 GuardianNotes.write(file,
@@ -98,30 +96,19 @@ final class OrderFiles implements AutoCloseable {
             }
             Files.delete(file);
         }
-        // No earlier release writes this line, so later holds cannot mistake one of theirs for it.
-        write(new Line(written.baseMs(), NO_DAEMON, startTicks));
-    }
-
-    /** The inherited orders; empty if there are none, or only the one deadline of an earlier release. */
-    Optional<GuardOrders> listed() {
-        return inherited;
-    }
-
-    /** The one deadline that an earlier release left, in nanoseconds; {@link Hold#NEVER} if there is none. */
-    long unlisted() {
-        return inherited.isPresent() || written.baseMs() == 0 ? Hold.NEVER : written.baseMs() * NANOS_PER_MS;
-    }
-
-    /** Drops the deadline of an earlier release, once it has been enforced. */
-    void dropUnlisted() throws IOException {
+        if (written.baseMs() > Posix.bootTime().toMillis()) {
+            // Its guardian must stay, because the one of this version would not know what to end.
+            throw new IOException("a daemon of version 0.1 has left resources running, which its guardian is"
+                    + " about to stop; start this daemon again in a minute");
+        }
         write(new Line(0, NO_DAEMON, startTicks));
     }
 
+    GuardOrders inherited() {
+        return inherited;
+    }
+
     void write(GuardOrders orders) throws IOException {
-        if (holds.isEmpty()) {
-            // Without this the guardian takes the daemon for one that does not look for closed resources.
-            GuardianNotes.write(run.resolve("spared"), List.of(pid + " " + startTicks));
-        }
         var line = new Line(orders.base() == GuardOrders.NO_BASE ? 0 : Math.max(1, ms(orders.base())),
                 pid, startTicks);
         boolean isMistakable = replaced.equals(Optional.of(line));
@@ -129,8 +116,6 @@ final class OrderFiles implements AutoCloseable {
             var lines = new ArrayList<>(List.of(written.text(), line.text()));
             orders.holds().forEach((resource, hold) -> lines.add(text(resource, hold)));
             GuardianNotes.write(run.resolve("holds"), lines);
-            // After a downgrade, an outdated list could spare a resource that must not run twice.
-            Files.deleteIfExists(run.resolve("exempt"));
             replaced = Optional.of(written).filter(before -> !before.equals(line));
         }
         holds = Optional.of(orders.holds());

@@ -120,7 +120,7 @@ public record HeldResources(ClusterState cluster, NodeName node, Incarnation inc
     public boolean isLeftAlone(ResourceId id) {
         var attributes = new EffectiveAttributes(cluster.configuration(),
                 cluster.progress().transition().computedAt());
-        return cluster.hasGraces() && cluster.configuration().primitive(id)
+        return cluster.configuration().primitive(id)
                 .filter(primitive -> Maintenance.leavesAlone(cluster, attributes.options(primitive), node))
                 .isPresent();
     }

@@ -4,11 +4,7 @@ import static org.quorate.node.isolation.Hold.NEVER;
 
 import java.util.Comparator;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.quorate.model.Claim;
 import org.quorate.model.ResourceId;
-import org.quorate.model.options.QuorumLoss;
 import org.quorate.node.isolation.Hold.Holding;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
@@ -16,12 +12,11 @@ import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
-import org.quorate.state.ownership.Claims;
 import org.quorate.state.work.Work.Task;
 
 /**
- * Chooses the terms of a member's holds (docs/design/terms.md). With graces they follow the terms
- * that the log has stored, never the configuration.
+ * Chooses the terms of a member's holds (docs/design/terms.md). They follow the terms that the
+ * log has stored, never the configuration.
  */
 public final class HoldRule {
 
@@ -55,12 +50,10 @@ public final class HoldRule {
         if (terms.isPresent()) {
             return onTerms(id, holding, terms.get());
         }
-        boolean isKept = cluster.hasGraces()
-                ? owner.map(PossibleOwner::requiresFencing).orElse(true)
-                : !Claims.isExclusive(cluster, id) || QuorumLoss.of(cluster.configuration()).isKeeping();
-        return isKept
+        // What was started before the cluster had graces has only a takeover wait, until it is examined.
+        return owner.map(PossibleOwner::requiresFencing).orElse(true)
                 ? HoldTerms.kept(holding)
-                : strict(holding, traits.isolation());
+                : withoutGrace(holding);
     }
 
     /**
@@ -88,26 +81,9 @@ public final class HoldRule {
                 && !held.mayBeElsewhere(id);
     }
 
-    /** The terms of a cluster without graces. */
-    private HoldTerms strict(Holding holding, NodeStatus.Isolation isolation) {
-        return isolation == NodeStatus.Isolation.WATCHDOG
+    private HoldTerms withoutGrace(Holding holding) {
+        return traits.isolation() == NodeStatus.Isolation.WATCHDOG
                 ? new HoldTerms(Guard.WATCHDOG, holding, times.strict(0))
                 : new HoldTerms(Guard.STOP, holding, times.strict(NEVER));
-    }
-
-    /**
-     * The holds behind the one deadline of an earlier release. The log knows what that daemon may have run.
-     */
-    public SortedMap<ResourceId, Hold> unlisted(long deadline) {
-        var holds = new TreeMap<ResourceId, Hold>();
-        cluster.resources().forEach((id, status) -> status.owners().stream()
-                .filter(owner -> owner.node().equals(held.node()) && Claims.isExclusive(cluster, id))
-                .forEach(owner -> holds.put(id,
-                        Hold.leftOver(strict(claimed(id), owner.isolation()), deadline))));
-        return holds;
-    }
-
-    private Holding claimed(ResourceId id) {
-        return Claim.of(cluster.configuration(), id) == Claim.PROMOTE ? Holding.PROMOTION : held.holding(id);
     }
 }

@@ -65,11 +65,6 @@ public final class IsolationTimes {
         };
     }
 
-    /** The deadline for stops that begin now and have no grace. */
-    public long stopDeadline(long now) {
-        return now + timings.stopping().toNanos();
-    }
-
     /**
      * A node that has given up all it owned waits this long before it rejoins, so that others can take over.
      */

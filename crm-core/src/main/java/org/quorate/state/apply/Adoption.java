@@ -12,6 +12,7 @@ import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
@@ -75,7 +76,9 @@ final class Adoption {
         if (claims.isEmpty()) {
             return state;
         }
-        var rule = state.hasGraces() ? Optional.of(new TermsRule(state, at)) : Optional.<TermsRule>empty();
+        var rule = RuleChange.GRACES.isInForce(state)
+                ? Optional.of(new TermsRule(state, at))
+                : Optional.<TermsRule>empty();
         var resources = new TreeMap<>(state.resources());
         for (var action : claims) {
             var run = (Run) action.work();

@@ -9,6 +9,7 @@ import org.quorate.model.Problem;
 import org.quorate.state.ClusterState;
 import org.quorate.state.InFlight;
 import org.quorate.state.NodeStatus.Presence;
+import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.work.Action;
@@ -97,7 +98,7 @@ final class AdoptionCheck {
                 refuse(action, "may have begun, but is left out");
             }
         }
-        if (state.hasGraces()) {
+        if (RuleChange.GRACES.isInForce(state)) {
             InFlight.overtaken(state.progress(), transition)
                     .forEach(action -> refuse(action, "has run since, but is left out"));
         }

@@ -58,7 +58,8 @@ public final class Apply {
             case Command.NodeLeaving leaving -> Presences.leaving(state, leaving);
             case Command.NodeRestarting restarting -> Presences.restarting(state, restarting);
             case Command.NodeLeft left -> Presences.left(state, left);
-            case Command.TurnOnGraces _ -> Graces.turnedOn(state);
+            case Command.RaiseLevel raise -> LevelChanges.raised(state, raise);
+            case Command.TurnOnGraces _ -> LevelChanges.gracesTurnedOn(state);
             case Command.TermsTaken taken -> TermsChanges.taken(state, taken);
             case Command.SilenceNoted noted -> Graces.noted(state, noted);
             case Command.AllowanceAsked asked -> Allowances.asked(state, asked);

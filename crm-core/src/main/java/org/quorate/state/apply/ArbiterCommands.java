@@ -4,7 +4,7 @@ import java.util.Set;
 import org.quorate.membership.NodeName;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.RuleChange;
 
 /** The commands that count without a data node's signature. None changes what runs where, or who votes. */
 public final class ArbiterCommands {
@@ -16,7 +16,7 @@ public final class ArbiterCommands {
         return switch (command) {
             case Command.NodeJoined joined -> arbiters.contains(joined.node())
                     && joined.traits().kind() == NodeStatus.Kind.ARBITER
-                    && joined.traits().featureLevel() >= FeatureLevel.KEYRING;
+                    && joined.traits().featureLevel() >= RuleChange.KEYRING.level();
             case Command.NodeLeaving leaving -> arbiters.contains(leaving.node());
             case Command.NodeRestarting restarting -> arbiters.contains(restarting.node());
             case Command.NodeLeft left -> arbiters.contains(left.node());

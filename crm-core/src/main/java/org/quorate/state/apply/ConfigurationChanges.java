@@ -16,9 +16,9 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange;
+import org.quorate.state.RuleChange;
 import org.quorate.state.SameParameters;
 import org.quorate.state.VersionedConfiguration;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.FoundDetection;
 import org.quorate.state.ownership.TakeoverWaits;
 
@@ -46,7 +46,7 @@ final class ConfigurationChanges {
      * them.
      */
     private static boolean keepsLayouts(ClusterState state) {
-        return FeatureLevel.of(state) >= FeatureLevel.LAYOUTS;
+        return RuleChange.LAYOUTS.isInForce(state);
     }
 
     private static List<ConfigurationEdit> edits(ClusterState state, Command.EditConfiguration edit) {

@@ -30,9 +30,9 @@ public final class MonitorFailure {
                 .findFirst().map(last -> {
                     var result = new OpRecord(last.getValue().action(), ExitCode.ERROR.number(),
                             OpRecord.Status.DONE, now, Duration.ZERO, why, "");
-                    var prefix = MonitorResults.prefix(node, status.incarnation(), resource, last.getKey());
                     return new Command.MonitorChanged(node, status.incarnation(), resource, last.getKey(),
-                            MonitorResults.lastSequence(state, prefix) + 1, result, now);
+                            MonitorResults.lastSequence(state, node, resource, last.getKey()) + 1, result,
+                            now);
                 });
     }
 }

@@ -1,11 +1,8 @@
 package org.quorate.state.apply;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
@@ -15,8 +12,8 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.PossibleOwner;
-import org.quorate.state.RecentKeys;
 import org.quorate.state.ResourceOnNode;
+import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Owners;
 
@@ -42,7 +39,8 @@ final class MonitorResults {
         var known = status.on(changed.node());
         if (node == null || !node.isMember() || !node.incarnation().equals(changed.incarnation())
                 || !isOfRecurring(known, changed)
-                || lastSequence(state, prefix(changed)) >= changed.sequence()) {
+                || changed.sequence() <= lastSequence(state, changed.node(), changed.resource(),
+                        changed.operation())) {
             return Applied.duplicate(state);
         }
         var isPromotedByOthers = isUnexpectedlyPromoted(state, known, changed);
@@ -55,8 +53,12 @@ final class MonitorResults {
                                 0,
                                 node.traits().isolation()))
                 : status;
-        return Applied
-                .relevant(keyed(state, changed).with(changed.resource(), owned.with(changed.node(), next)));
+        return Applied.relevant(RuleChange.EVIDENCE.isInForce(state)
+                ? state.with(changed.resource(),
+                        owned.with(changed.node(),
+                                next.withSequence(changed.operation(), changed.sequence())))
+                : SequenceKeys.with(state, changed).with(changed.resource(),
+                        owned.with(changed.node(), next)));
     }
 
     /**
@@ -74,12 +76,13 @@ final class MonitorResults {
      * resource without roles is expected started, even if its agent told a probe that it was promoted.
      */
     private static Role role(ClusterState state, ResourceOnNode known, Command.MonitorChanged changed) {
-        if (state.hasGraces() && Results.roleBefore(known) == Role.PROMOTED
+        if (RuleChange.GRACES.isInForce(state) && Results.roleBefore(known) == Role.PROMOTED
                 && !ProbeResults.isPromotable(state, changed.resource())) {
             return Role.STARTED;
         }
         var last = known.operations().get(changed.operation());
-        return state.hasGraces() && known.activity() instanceof Activity.Unknown && last != null
+        return RuleChange.GRACES.isInForce(state) && known.activity() instanceof Activity.Unknown
+                && last != null
                 && Results.isPromoted(last) ? Role.PROMOTED : Results.roleBefore(known);
     }
 
@@ -92,34 +95,11 @@ final class MonitorResults {
         return last != null && last.action().equals(changed.result().action());
     }
 
-    /**
-     * The key prefix of a monitor. Only the key of its newest change is kept, so an older change that arrives
-     * late is ignored.
-     */
-    private static String prefix(Command.MonitorChanged changed) {
-        return prefix(changed.node(), changed.incarnation(), changed.resource(), changed.operation());
-    }
-
-    static String prefix(NodeName node, Incarnation incarnation, ResourceId resource, String operation) {
-        return "monitor/" + node + "/" + incarnation + "/" + resource + "/" + operation + "/";
-    }
-
-    static long lastSequence(ClusterState state, String prefix) {
-        return state.keys().keys().stream().filter(key -> key.startsWith(prefix))
-                .mapToLong(key -> sequence(key.substring(prefix.length()))).max().orElse(0);
-    }
-
-    /** An operator's key may have the same prefix. Without a valid number it counts as 0. */
-    private static long sequence(String text) {
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
-    }
-
-    private static ClusterState keyed(ClusterState state, Command.MonitorChanged changed) {
-        var prefix = prefix(changed);
-        List<String> keys = new ArrayList<>(state.keys().keys());
-        keys.removeIf(key -> key.startsWith(prefix));
-        keys.add(prefix + changed.sequence());
-        return state.withKeys(new RecentKeys(keys));
+    /** The number of the monitor's last change. An older change that arrives late is ignored. */
+    static long lastSequence(ClusterState state, NodeName node, ResourceId resource, String operation) {
+        return RuleChange.EVIDENCE.isInForce(state)
+                ? state.resource(resource).on(node).sequences().getOrDefault(operation, 0L)
+                : SequenceKeys.last(state, node, resource, operation);
     }
 
     /** The failure that a recurring monitor reported, if that is still its last result. */
@@ -137,7 +117,7 @@ final class MonitorResults {
         var operation = changed.operation();
         var recorded = known.withOperation(operation, withDigestOf(known, changed));
         // With its digest, a failure stops counting when the definition changes.
-        var failure = state.hasGraces() ? withDigestOf(known, changed) : changed.result();
+        var failure = RuleChange.GRACES.isInForce(state) ? withDigestOf(known, changed) : changed.result();
         if (wasFoundPromoted(known)) {
             return isFine(Role.UNPROMOTED, changed.result().exit())
                     ? recorded

@@ -15,8 +15,8 @@ import org.quorate.state.OpRecord;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
-import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.ownership.Owners;
@@ -53,7 +53,8 @@ final class ProbeResults {
                 var freed = Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
                         run.incarnation());
                 var known = Results.foundInactive(before, result.action());
-                if (state.hasGraces() && couldNotCheck(record) && known.operations().isEmpty()) {
+                if (RuleChange.GRACES.isInForce(state) && couldNotCheck(record)
+                        && known.operations().isEmpty()) {
                     yield foundSomething(state.with(run.resource(),
                             freed.with(run.node(), known.withOperation(run.key(), record))), result);
                 }
@@ -120,8 +121,9 @@ final class ProbeResults {
      * of that owner. Their instances count as found second, so the order of the results decides nothing.
      */
     private static List<NodeName> overtakers(ClusterState state, Run run) {
-        if (!state.hasGraces() || !Graces.mayGiveBack(state, run.resource(), run.node())
-                || Claims.isExclusive(state, run.resource()) || FeatureLevel.of(state) < FeatureLevel.LINKS) {
+        if (!RuleChange.GRACES.isInForce(state) || !Graces.mayGiveBack(state, run.resource(), run.node())
+                || Claims.isExclusive(state, run.resource())
+                || !RuleChange.RETURNING_OWNERS.isInForce(state)) {
             return List.of();
         }
         var status = state.resource(run.resource());
@@ -137,7 +139,8 @@ final class ProbeResults {
 
     /** An at-least-one resource keeps its lost owners, and they are no reason to stop it after a hiccup. */
     private static boolean isRival(ClusterState state, Run run, PossibleOwner owner) {
-        return !state.hasGraces() || !owner.isLost() || Claims.isExclusive(state, run.resource());
+        return !RuleChange.GRACES.isInForce(state) || !owner.isLost()
+                || Claims.isExclusive(state, run.resource());
     }
 
     /**
@@ -146,7 +149,7 @@ final class ProbeResults {
      */
     private static boolean isLatecomer(ClusterState state, Run run, PossibleOwner other) {
         var status = state.resource(run.resource());
-        return FeatureLevel.of(state) >= FeatureLevel.ZONES
+        return RuleChange.ENDING_FORFEITURES.isInForce(state)
                 && !(status.on(other.node()).activity() instanceof Activity.Active)
                 && status.owners().stream().anyMatch(
                         own -> own.is(run.node(), run.incarnation()) && own.grantedAt() < other.grantedAt());

@@ -21,6 +21,7 @@ import org.quorate.state.Progress.Ending;
 import org.quorate.state.Refusals;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.FormerOwners;
 import org.quorate.state.ownership.Owners;
@@ -255,7 +256,7 @@ final class Results {
         var failures = new TreeMap<>(known.failures());
         var before = failures.get(key);
         failures.put(key, new Failures(before == null ? 1 : before.count() + 1, failure,
-                state.hasGraces() ? Failures.inARow(known, key, failure) : 0));
+                RuleChange.GRACES.isInForce(state) ? Failures.inARow(known, key, failure) : 0));
         return known.withFailures(failures);
     }
 
@@ -274,7 +275,7 @@ final class Results {
         var found = new PossibleOwner(run.node(), run.incarnation(), result.action(),
                 state.position().index(), TakeoverWaits.holdOf(state, run), 0,
                 Owners.isolationOf(state, run));
-        var owner = state.hasGraces() ? TermsChanges.found(state, run, found) : found;
+        var owner = RuleChange.GRACES.isInForce(state) ? TermsChanges.found(state, run, found) : found;
         var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
         return Claims.hasExclusivePromotion(state, run.resource()) && !isUnpromoted(result.result())
                 ? Owners.promoted(granted, owner)

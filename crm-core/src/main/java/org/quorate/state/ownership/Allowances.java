@@ -6,6 +6,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.RuleChange;
 
 /**
  * The time that a node has beyond the isolation budget, because its guardian needs longer to take all its
@@ -16,17 +17,12 @@ public final class Allowances {
 
     public static final Duration LONGEST = Duration.ofSeconds(30);
     private static final Duration STEP = Duration.ofMillis(100);
-    private static final NodeTime ALLOWANCE = new NodeTime("#allowance", LONGEST, FeatureLevel.ALLOWANCES);
+    private static final NodeTime ALLOWANCE = new NodeTime("#allowance", LONGEST, RuleChange.ALLOWANCES);
 
     private Allowances() {}
 
     public static Duration of(ClusterState state, NodeName node) {
         return ALLOWANCE.of(state, node);
-    }
-
-    /** Whether the state has one. An earlier release would compute other terms from it. */
-    public static boolean areInUse(ClusterState state) {
-        return ALLOWANCE.isInUse(state);
     }
 
     /**

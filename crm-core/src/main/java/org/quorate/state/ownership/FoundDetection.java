@@ -9,6 +9,7 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.RuleChange;
 
 /**
  * The failure detection that the cluster finds for itself while the property is not set
@@ -20,14 +21,9 @@ public final class FoundDetection {
 
     private static final String PROPERTY = "failure-detection";
     /** The lower value that a member's delays of a week would have fitted. */
-    private static final NodeTime CALM = new NodeTime("#calm", LONGEST, FeatureLevel.EVIDENCE);
+    private static final NodeTime CALM = new NodeTime("#calm", LONGEST, RuleChange.EVIDENCE);
 
     private FoundDetection() {}
-
-    /** Whether the state has one. An earlier release would wait for a lease of the default length. */
-    public static boolean isInUse(ClusterState state) {
-        return state.configuration().foundDetection().isPresent();
-    }
 
     /** What an edit leaves of it. A user's value replaces it, and a whole new configuration does not. */
     public static Configuration carriedOver(Configuration before, Configuration edited) {

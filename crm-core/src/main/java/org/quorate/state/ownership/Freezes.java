@@ -5,6 +5,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
+import org.quorate.state.RuleChange;
 
 /**
  * The grace that a node has at least, while its cloud has announced a freeze of its machine
@@ -12,17 +13,13 @@ import org.quorate.state.Command;
  */
 public final class Freezes {
 
-    private static final NodeTime GRACE = new NodeTime("#freeze", Graces.LONGEST, FeatureLevel.FREEZES);
+    private static final NodeTime GRACE = new NodeTime("#freeze", Graces.LONGEST, RuleChange.FREEZES);
 
     private Freezes() {}
 
     /** Zero if none is announced. */
     public static Duration grace(ClusterState state, NodeName node) {
         return GRACE.of(state, node);
-    }
-
-    public static boolean areInUse(ClusterState state) {
-        return GRACE.isInUse(state);
     }
 
     public static boolean arePossible(ClusterState state) {

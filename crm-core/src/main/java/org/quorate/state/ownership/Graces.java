@@ -16,8 +16,8 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.Position;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.RuleChange;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
@@ -36,31 +36,6 @@ public final class Graces {
     static final Duration LONGEST = Duration.ofMinutes(10);
 
     private Graces() {}
-
-    /** Whether graces should be turned on unasked: no node has run an earlier release with resources. */
-    public static boolean areDue(ClusterState state) {
-        return !state.hasGraces() && !state.nodes().isEmpty() && FeatureLevel.of(state) >= FeatureLevel.GRACES
-                && isNew(state);
-    }
-
-    /** Whether nothing was ever configured, or no daemon was ever restarted. */
-    public static boolean isNew(ClusterState state) {
-        return state.cib().version() == 0
-                || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
-    }
-
-    public static Applied turnedOn(ClusterState state) {
-        if (state.hasGraces()) {
-            return Applied.duplicate(state);
-        }
-        var old = FeatureLevel.below(state, FeatureLevel.GRACES);
-        if (!old.isEmpty()) {
-            return Applied.refused(state, "graces", "need this version on every node; upgrade " + old);
-        }
-        var position = state.position();
-        return Applied.relevant(
-                state.withPosition(new Position(position.index(), position.relevant(), position.index())));
-    }
 
     /** The option {@code quorum-grace}: how long a node without quorum keeps what nobody can take from it. */
     public static Duration withoutQuorum(Configuration configuration) {
@@ -92,7 +67,7 @@ public final class Graces {
 
     /** The shortest silence of a node that is away, beyond what is noted, that ends a grace. */
     public static Optional<Duration> next(ClusterState state, NodeName node) {
-        if (!state.hasGraces() || !isAway(state, node)) {
+        if (!RuleChange.GRACES.isInForce(state) || !isAway(state, node)) {
             return Optional.empty();
         }
         var beforeFencing = beforeFencing(state, node);
@@ -130,7 +105,8 @@ public final class Graces {
 
     public static Applied noted(ClusterState state, Command.SilenceNoted noted) {
         var node = state.nodes().get(noted.node());
-        if (!state.hasGraces() || node == null || node.isMember() || node.changedAt() != noted.since()) {
+        if (!RuleChange.GRACES.isInForce(state) || node == null || node.isMember()
+                || node.changedAt() != noted.since()) {
             return Applied.duplicate(state);
         }
         var after = TermsChanges.changed(state, (_, owner) -> owner.node().equals(noted.node())
@@ -149,7 +125,9 @@ public final class Graces {
     /** Marks the lost owners that the adopted transition takes a resource from, or fences. */
     public static ClusterState forfeited(ClusterState before) {
         var state = before;
-        for (var action : before.hasGraces() ? before.progress().transition().actions() : List.<Action>of()) {
+        for (var action : RuleChange.GRACES.isInForce(before)
+                ? before.progress().transition().actions()
+                : List.<Action>of()) {
             if (before.progress().hasEnded(action)) {
                 continue;
             }
@@ -190,7 +168,7 @@ public final class Graces {
      * node would otherwise stop a healthy service at its next loss of contact.
      */
     static PossibleOwner unforfeited(ClusterState state, PossibleOwner owner) {
-        return owner.terms().isForfeited() && FeatureLevel.of(state) >= FeatureLevel.ZONES
+        return owner.terms().isForfeited() && RuleChange.ENDING_FORFEITURES.isInForce(state)
                 ? owner.on(owner.terms().unforfeited())
                 : owner;
     }

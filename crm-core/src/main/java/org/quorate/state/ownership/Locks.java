@@ -11,6 +11,7 @@ import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Request;
+import org.quorate.state.RuleChange;
 
 /**
  * Implements {@code shutdown-lock}: the resources of a cleanly shut down node wait for it. Clones and fence
@@ -34,7 +35,7 @@ public final class Locks {
 
     static ClusterState locked(ClusterState state, Command.NodeLeaving leaving) {
         var configuration = state.configuration();
-        if (!isOn(configuration) || FeatureLevel.of(state) < FeatureLevel.LOCKS_AND_INQUIRIES) {
+        if (!isOn(configuration) || !RuleChange.LOCKS.isInForce(state)) {
             return state;
         }
         var lock = new Request.Lock(leaving.node(), state.position().index(), leaving.at());

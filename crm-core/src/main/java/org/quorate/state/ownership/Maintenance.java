@@ -38,9 +38,6 @@ public final class Maintenance {
      */
     public static Optional<ResourceId> shielding(ClusterState state, EffectiveAttributes attributes,
             ResourceId id, PossibleOwner owner) {
-        if (!state.hasGraces()) {
-            return Optional.empty();
-        }
         // The terms of an earlier incarnation stand still until its probe, while those of its family go on.
         boolean sharesTerms = !owner.incarnation().equals(state.incarnation(owner.node()))
                 || owner.terms().newest().filter(terms -> terms.guard() == Guard.UNMANAGED).isPresent();

@@ -7,14 +7,15 @@ import org.quorate.membership.NodeName;
 import org.quorate.state.Applied;
 import org.quorate.state.Attributes;
 import org.quorate.state.ClusterState;
+import org.quorate.state.RuleChange;
 
 /**
  * A time that a member asks the log for, and that lengthens its terms. It is kept in whole milliseconds among
  * the node's private attributes, so that it ends as they do.
  *
- * @param level the {@link FeatureLevel} that knows it. An earlier release would compute other terms
+ * @param since the change of the rules that brought it
  */
-record NodeTime(String name, Duration longest, int level) {
+record NodeTime(String name, Duration longest, RuleChange since) {
 
     Duration of(ClusterState state, NodeName node) {
         var status = state.nodes().get(node);
@@ -28,12 +29,8 @@ record NodeTime(String name, Duration longest, int level) {
         return Long.toString(longest.toMillis()).length();
     }
 
-    boolean isInUse(ClusterState state) {
-        return state.nodes().keySet().stream().anyMatch(node -> of(state, node).isPositive());
-    }
-
     boolean isPossible(ClusterState state) {
-        return state.hasGraces() && FeatureLevel.of(state) >= level;
+        return RuleChange.GRACES.isInForce(state) && since.isInForce(state);
     }
 
     Applied set(ClusterState state, NodeName node, Incarnation incarnation, Duration length) {

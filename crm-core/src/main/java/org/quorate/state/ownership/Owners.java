@@ -19,6 +19,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
@@ -59,7 +60,7 @@ public final class Owners {
 
     /** With graces every watchdog counts, because the terms leave it the time that it takes. */
     public static Isolation isolationOf(ClusterState state, NodeStatus node) {
-        return state.hasGraces() && node.traits().resetTakes().isPositive()
+        return RuleChange.GRACES.isInForce(state) && node.traits().resetTakes().isPositive()
                 ? Isolation.WATCHDOG
                 : node.traits().isolation();
     }
@@ -80,7 +81,7 @@ public final class Owners {
     private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Run by, Isolation usual) {
         boolean isUnproved = owner.isolation().lacksKill()
                 || (owner.isArriving() && by.task() == Work.Task.START);
-        if (state.hasGraces() && isUnproved && usual != Isolation.NONE) {
+        if (RuleChange.GRACES.isInForce(state) && isUnproved && usual != Isolation.NONE) {
             return owner.isolatedBy(usual).on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
         }
         return owner.isArriving() ? owner.isolatedBy(usual) : owner;
@@ -183,7 +184,7 @@ public final class Owners {
 
     /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
     private static PossibleOwner anew(ClusterState state, Run run, PossibleOwner owner, ActionId by) {
-        return !state.hasGraces() && owner.grantedBy().compareTo(by) > 0
+        return !RuleChange.GRACES.isInForce(state) && owner.grantedBy().compareTo(by) > 0
                 && state.position().relevant() <= owner.grantedAt()
                         ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
                         : Graces.unforfeited(state, owner);
@@ -270,7 +271,7 @@ public final class Owners {
         return everywhere(state, status -> {
             boolean isStopped = status.on(node).activity() instanceof Activity.Inactive;
             return status.withOwners(status.owners().stream().filter(owner -> !owner.is(node, incarnation)
-                    || (state.hasGraces() && (!isStopped || owner.isArriving()))).toList());
+                    || (RuleChange.GRACES.isInForce(state) && (!isStopped || owner.isArriving()))).toList());
         });
     }
 

@@ -17,6 +17,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Progress;
+import org.quorate.state.RuleChange;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
 import org.quorate.state.Warrant;
@@ -119,12 +120,18 @@ public final class Pairs {
 
     /** Whether two data nodes get the rules of a pair without {@link #OPTION}. */
     public static boolean beginUnasked(ClusterState state) {
-        return Graces.isNew(state);
+        return isNew(state);
+    }
+
+    /** Whether nothing was ever configured, or no daemon was ever restarted. */
+    private static boolean isNew(ClusterState state) {
+        return state.cib().version() == 0
+                || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
     }
 
     private static boolean mayBegin(ClusterState state, Voters voters) {
-        return !voters.hasPairRules() && areTwoDataNodes(voters) && state.hasGraces()
-                && FeatureLevel.of(state) >= FeatureLevel.PAIRS && !isForbidden(state.configuration());
+        return !voters.hasPairRules() && areTwoDataNodes(voters) && RuleChange.GRACES.isInForce(state)
+                && RuleChange.PAIRS.isInForce(state) && !isForbidden(state.configuration());
     }
 
     /** Whether the operator has set the option to false. No node shoots then. */

@@ -10,6 +10,7 @@ import org.quorate.state.Command;
 import org.quorate.state.Evidence;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.RuleChange;
 
 /**
  * Records the evidence for and against fence devices. {@code decision.fencing.DeviceTrust} draws the
@@ -22,7 +23,7 @@ public final class Plugs {
     /** Replaces the finding for that device and node, and drops those whose device or node is gone. */
     public static Applied seen(ClusterState state, Evidence.Plug plug) {
         var plugs = new ArrayList<>(state.evidence().plugs());
-        if (FeatureLevel.of(state) < FeatureLevel.EVIDENCE || plugs.contains(plug)) {
+        if (!RuleChange.EVIDENCE.isInForce(state) || plugs.contains(plug)) {
             return Applied.duplicate(state);
         }
         plugs.removeIf(old -> (old.device().equals(plug.device()) && old.node().equals(plug.node()))

@@ -17,6 +17,7 @@ import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Progress;
+import org.quorate.state.RuleChange;
 
 /** Applies membership changes: a node joins, leaves, or is lost, fenced or confirmed dead. */
 public final class Presences {
@@ -38,7 +39,7 @@ public final class Presences {
             return Applied.refused(state, "node " + joined.node(),
                     "the next incarnation is " + next + ", not " + joined.incarnation());
         }
-        var needed = FeatureLevel.inUse(state);
+        var needed = LevelInUse.of(state);
         if (joined.traits().featureLevel() < needed) {
             return Applied.refused(state, "node " + joined.node(),
                     "runs a version that does not understand what is configured (feature level "
@@ -63,9 +64,9 @@ public final class Presences {
     private static SortedMap<String, String> lasting(ClusterState state, Command.NodeJoined joined) {
         var lasting = new TreeMap<String, String>();
         var known = state.nodes().get(joined.node());
-        if (known != null && FeatureLevel.of(state) >= FeatureLevel.LOCKS_AND_INQUIRIES) {
+        if (known != null && RuleChange.LOCKS.isInForce(state)) {
             lasting.putAll(known.attributes());
-            boolean comesBack = ((state.hasGraces() && Owners.has(state, joined.node()))
+            boolean comesBack = ((RuleChange.GRACES.isInForce(state) && Owners.has(state, joined.node()))
                     || mayRunAReplica(state, known))
                     && !joined.traits().boot().differsFrom(known.traits().boot());
             lasting.keySet().removeIf(
@@ -79,7 +80,7 @@ public final class Presences {
      * only when it starts, so without the old one it could never be promoted.
      */
     private static boolean mayRunAReplica(ClusterState state, NodeStatus known) {
-        return FeatureLevel.of(state) >= FeatureLevel.EVIDENCE
+        return RuleChange.EVIDENCE.isInForce(state)
                 && (known.isMember() || known.presence() == Presence.LOST)
                 && known.attributes().keySet().stream().anyMatch(name -> name.startsWith("master-"));
     }
@@ -90,7 +91,7 @@ public final class Presences {
      */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
         var after = Graces.renewed(gone(state, joined.node(), known.incarnation()), joined.node());
-        if (FeatureLevel.of(state) >= FeatureLevel.EVIDENCE) {
+        if (RuleChange.EVIDENCE.isInForce(state)) {
             after = joined.traits().boot().hasOtherIdThan(known.traits().boot())
                     ? FormerOwners.noted(after, joined.node())
                     : Plugs.afterJoin(after, known, joined);
@@ -230,7 +231,7 @@ public final class Presences {
         fencings.add(fencing);
         var recent = Fencing.recent(fencings);
         var lasting = fencings.subList(0, fencings.size() - recent.size()).stream()
-                .filter(old -> state.hasGraces() && state.nodes().containsKey(old.target())
+                .filter(old -> RuleChange.GRACES.isInForce(state) && state.nodes().containsKey(old.target())
                         && Fencing.lastSuccess(fencings, old.target()).equals(Optional.of(old)));
         return state.withFencings(Stream.concat(lasting.distinct(), recent.stream()).toList());
     }

@@ -18,6 +18,7 @@ import org.quorate.state.Refusals;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 
 /**
  * Applies operators' requests to move, restart or clean up resources. Moving a group member moves its group.
@@ -84,7 +85,7 @@ public final class Requests {
             after = Locks.released(after, named, forget.nodes());
         }
         after = Plugs.afterCleanup(after, forget);
-        return Applied.relevant(state.hasGraces() ? withoutFailedFencings(after) : after);
+        return Applied.relevant(RuleChange.GRACES.isInForce(state) ? withoutFailedFencings(after) : after);
     }
 
     /** Fencing then begins with a first series of attempts. */
@@ -137,7 +138,7 @@ public final class Requests {
     /** A successful move becomes a stay. Below feature level 2 it just ends. */
     private static Stream<Request> next(ClusterState state, Request request, Ending how) {
         return request instanceof Request.Move(var to, var asked, _) && how == Ending.SUCCEEDED
-                && FeatureLevel.of(state) >= FeatureLevel.CLONES
+                && RuleChange.CLONES.isInForce(state)
                         ? Stream.of(new Request.Stay(to, asked))
                         : Stream.empty();
     }

@@ -8,6 +8,7 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.FabricFencing;
 import org.quorate.state.ClusterState;
+import org.quorate.state.RuleChange;
 import org.quorate.state.WatchdogKind;
 
 /**
@@ -24,7 +25,7 @@ public final class SpareWatchdogs {
     public static boolean isSetAside(ClusterState state, Configuration configuration, NodeName node) {
         var status = state.nodes().get(node);
         return status != null && status.traits().watchdog() == WatchdogKind.SPARE
-                && FeatureLevel.of(state) >= FeatureLevel.EVIDENCE
+                && RuleChange.EVIDENCE.isInForce(state)
                 && (!OptionCatalog.isOn(configuration, "fencing-enabled")
                         || addsNoFailover(state, configuration));
     }

@@ -24,15 +24,15 @@ public final class Stopgaps {
     /** Whether the cluster has two data nodes, and something to serve or to observe without a majority. */
     public static boolean areWanted(ClusterState state) {
         var configuration = state.configuration();
-        return state.hasGraces() && dataNodes(state).size() == 2 && (!Observers.of(configuration).isEmpty()
-                || configuration.primitives().stream()
-                        .anyMatch(one -> isAtLeastOne(configuration, one.id())));
+        return FeatureLevel.allowsActions(state) && dataNodes(state).size() == 2
+                && (!Observers.of(configuration).isEmpty()
+                        || configuration.primitives().stream()
+                                .anyMatch(one -> isAtLeastOne(configuration, one.id())));
     }
 
     /** Whether each of two data nodes takes everything over from a silent peer. */
     public static boolean isUnfenced(ClusterState state) {
-        return UnfencedPair.isConfirmed(state.configuration()) && state.hasGraces()
-                && dataNodes(state).size() == 2;
+        return UnfencedPair.isConfirmed(state.configuration()) && dataNodes(state).size() == 2;
     }
 
     /** The nodes that run resources and vote, or are about to. */

@@ -16,6 +16,7 @@ import org.quorate.model.options.QuorumLoss;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.RuleChange;
 import org.quorate.state.work.Work.Run;
 
 /** Computes how long a takeover must wait for a possible owner (docs/design/leases.md). */
@@ -33,7 +34,7 @@ public final class TakeoverWaits {
     private static boolean isKept(ClusterState state) {
         var policy = QuorumLoss.of(state.configuration());
         return policy.isKeeping()
-                || (policy.needsFencing() && FeatureLevel.of(state) >= FeatureLevel.CLONES);
+                || (policy.needsFencing() && RuleChange.CLONES.isInForce(state));
     }
 
     /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */

@@ -20,6 +20,7 @@ import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.RuleChange;
 import org.quorate.state.work.Work.Run;
 
 /**
@@ -32,7 +33,8 @@ public final class TermsChanges {
 
     /** Offers each owner that is not lost the terms that the state asks for. */
     public static ClusterState reviewed(ClusterState state, Instant at) {
-        if (!state.hasGraces() || state.resources().values().stream().allMatch(s -> s.owners().isEmpty())) {
+        if (!RuleChange.GRACES.isInForce(state)
+                || state.resources().values().stream().allMatch(s -> s.owners().isEmpty())) {
             return state;
         }
         var rule = new TermsRule(state, at);
@@ -45,7 +47,7 @@ public final class TermsChanges {
     /** Whether a command can change the terms that the state asks for. */
     public static boolean areAffectedBy(Command command) {
         return switch (command) {
-            case Command.EditConfiguration _,Command.TurnOnGraces _ -> true;
+            case Command.EditConfiguration _,Command.RaiseLevel _,Command.TurnOnGraces _ -> true;
             case Command.NodeJoined _,Command.NodeLost _,Command.NodeLeaving _,Command.NodeLeft _ -> true;
             case Command.NodeRestarting _,Command.ChangeVoters _,Command.VoterAdmitted _ -> true;
             case Command.FormPair _,Command.WentAlone _ -> true;
@@ -59,7 +61,7 @@ public final class TermsChanges {
     /** Applies an owner's confirmation. Terms that changed after the state that it names stay unconfirmed. */
     public static Applied taken(ClusterState before, Command.TermsTaken taken) {
         var node = before.nodes().get(taken.node());
-        if (!before.hasGraces() || node == null || !node.isMember()
+        if (!RuleChange.GRACES.isInForce(before) || node == null || !node.isMember()
                 || !node.incarnation().equals(taken.incarnation())) {
             return Applied.duplicate(before);
         }
@@ -94,7 +96,7 @@ public final class TermsChanges {
     public static SortedSet<ResourceId> unconfirmed(ClusterState state, NodeName node) {
         var open = new TreeSet<ResourceId>();
         var status = state.nodes().get(node);
-        if (state.hasGraces() && status != null && status.isMember()
+        if (RuleChange.GRACES.isInForce(state) && status != null && status.isMember()
                 && status.presence() != Presence.RESTARTING) {
             state.resources().forEach((id, resource) -> {
                 for (var owner : resource.owners()) {

@@ -4,6 +4,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.RuleChange;
 import org.quorate.state.Terms;
 import org.quorate.state.WatchdogKind;
 
@@ -26,16 +27,10 @@ public final class UnprovedKills {
         boolean restedOnAKill = owner.isolation() != Isolation.NONE
                 && owner.terms().newest().map(Terms::guard).filter(guard -> guard.isEndedByKilling())
                         .isPresent();
-        return restedOnAKill && FeatureLevel.of(state) >= FeatureLevel.EVIDENCE
+        return restedOnAKill && RuleChange.EVIDENCE.isInForce(state)
                 && Owners.isolationOf(state, node) == Isolation.WATCHDOG
                 && node.traits().watchdog() != WatchdogKind.VIRTUAL
                         ? owner.isolatedBy(Isolation.RESET).waiting(PossibleOwner.FOR_EVER)
                         : owner.isolatedBy(Isolation.NONE);
-    }
-
-    /** Whether the state has something that earlier releases cannot read. */
-    public static boolean areInUse(ClusterState state) {
-        return state.resources().values().stream().flatMap(status -> status.owners().stream())
-                .anyMatch(owner -> owner.isolation() == Isolation.RESET);
     }
 }

@@ -17,6 +17,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
+import org.quorate.state.RuleChange;
 import org.quorate.state.WitnessStanding;
 import org.quorate.state.work.Work;
 
@@ -30,7 +31,7 @@ public final class Witnesses {
         return status == null ? WitnessStanding.NONE : status.traits().witness();
     }
 
-    /** Whether a node has ever reported. An earlier release cannot read the log from then on. */
+    /** Whether a node has ever reported. */
     public static boolean areInUse(ClusterState state) {
         return state.nodes().values().stream().anyMatch(node -> node.traits().witness().number() > 0);
     }
@@ -48,13 +49,9 @@ public final class Witnesses {
         if (!status.traits().boot().isKnown()) {
             return Optional.of(node + " cannot tell its boots apart; give it an /etc/machine-id");
         }
-        if (FeatureLevel.of(state) < FeatureLevel.WITNESS) {
-            return Optional.of("a witness needs this version on every node; upgrade "
-                    + FeatureLevel.below(state, FeatureLevel.WITNESS));
-        }
-        return state.hasGraces()
+        return RuleChange.WITNESS.isInForce(state) && RuleChange.GRACES.isInForce(state)
                 ? Optional.empty()
-                : Optional.of("a witness needs graces: crm cluster turn-on-graces");
+                : Optional.of("a witness needs an upgrade of " + FeatureLevel.awaited(state));
     }
 
     /**

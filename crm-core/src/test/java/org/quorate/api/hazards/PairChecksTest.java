@@ -30,7 +30,7 @@ class PairChecksTest {
                     List.of("10.0.0." + number + ":7481")))
             .toList();
 
-    private final Story story = Story.withGraces(2);
+    private final Story story = Story.ofMembers(2);
 
     private PairChecks checks() {
         story.apply(new Command.FormPair(VOTERS, Story.NOON));

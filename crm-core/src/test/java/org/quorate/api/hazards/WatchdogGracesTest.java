@@ -34,7 +34,8 @@ class WatchdogGracesTest {
         var joined = Apply.apply(ClusterState.EMPTY, 1,
                 new Command.NodeJoined(new NodeName("n1"), new Incarnation(1), "a life", traits,
                         Instant.EPOCH));
-        var state = Apply.apply(joined.state(), 2, new Command.TurnOnGraces(Instant.EPOCH)).state();
+        var state = Apply.apply(joined.state(), 2, new Command.RaiseLevel(FeatureLevel.NEWEST, Instant.EPOCH))
+                .state();
         return WatchdogGraces.grave(state,
                 Configuration.EMPTY.withResources(List.of(new Resource.Primitive(new ResourceId("r"),
                         AgentName.ocf("heartbeat", agent), List.of(),

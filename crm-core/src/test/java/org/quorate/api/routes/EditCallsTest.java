@@ -3,7 +3,6 @@ package org.quorate.api.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -12,13 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.quorate.api.FakeControl;
 import org.quorate.api.http.Reply;
 import org.quorate.api.http.RoutesFixture;
-import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
-import org.quorate.state.NodeStatus;
-import org.quorate.state.ownership.FeatureLevel;
 
 /** Tests the calls that change or validate the configuration. */
 class EditCallsTest extends RoutesFixture {
@@ -167,10 +163,7 @@ class EditCallsTest extends RoutesFixture {
 
     @Test
     void aNewFeatureIsRefusedUntilAllNodesAreUpgraded() {
-        control.submit(new Command.NodeJoined(new NodeName("n3"), new Incarnation(1), "life of n3",
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
-                        FeatureLevel.ZONES),
-                Instant.EPOCH), Duration.ofSeconds(1));
+        control.beInARollingUpgrade(new NodeName("n3"));
 
         var reply = post("/v1/edit", MAKE_DISK.replace("fence", "watchdog") + ", \"force\": true}");
 

@@ -28,7 +28,7 @@ class OutlooksTest {
 
     private final FakeControl control = new FakeControl();
     private final Outlooks outlooks = new Outlooks(control);
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     private void serve(String id, String isolation) {
         story.configure(Story.primitive(id, "systemd:nginx", Map.of(), Map.of()));

@@ -19,7 +19,7 @@ class PageCallsTest extends RoutesFixture {
 
     @BeforeEach
     void settle() {
-        var story = Story.withGraces(3);
+        var story = Story.ofMembers(3);
         story.configure(Story.primitive("web", "ocf:quorate:Dummy", Map.of(), Map.of()),
                 Story.primitive("spare", "ocf:quorate:Dummy", Map.of(), Map.of()));
         story.apply(story.edit(new ConfigurationEdit.SetMeta(r("spare"), "target-role", "Stopped")));

@@ -12,7 +12,7 @@ class RefreshWaitTest extends RoutesFixture {
     @ParameterizedTest
     @CsvSource({"'\"web\"',settled", "'\"db\"',waiting", "'',waiting"})
     void aRefreshWaitsOnlyForTheResourcesThatItNames(String named, String ended) {
-        var story = Story.withGraces(2).configure(Story.primitive("web"));
+        var story = Story.ofMembers(2).configure(Story.primitive("web"));
         story.adopt(Story.fresh(Story.start("n1", 1, "db")));
         control.change(_ -> story.state());
 

@@ -69,18 +69,18 @@ class IncidentAlertsTest {
         past.run(Story.start("n2", 1, "db"));
         assertThat(sentWithin(60)).singleElement().asString().startsWith("n2: 0 n1 was lost; served again");
 
-        past.apply(Story.joined("n1", 2, Story.UPGRADED));
+        past.apply(Story.joined("n1", 2, Story.TRAITS));
         assertThat(sentWithin(60)).containsExactly("n2: n1 member");
     }
 
     @Test
     void plannedWorkIsNoMessage() {
         past.apply(new Command.NodeRestarting(n("n1"), Story.i(1), Duration.ofMinutes(1), past.tick()));
-        past.apply(Story.joined("n1", 2, Story.UPGRADED));
+        past.apply(Story.joined("n1", 2, Story.TRAITS));
         past.run(Story.probe("n1", 2, "db"));
         past.apply(new Command.NodeLeaving(n("n2"), Story.i(1), past.tick()));
         past.apply(new Command.NodeLeft(n("n2"), Story.i(1), past.tick()));
-        past.apply(Story.joined("n2", 2, Story.UPGRADED));
+        past.apply(Story.joined("n2", 2, Story.TRAITS));
 
         assertThat(sentWithin(60)).isEmpty();
     }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +46,7 @@ class JoinRequestsTest {
     private HeldKeys held;
     private KeyPair keys;
     private HostPort place;
+    private final List<NodeName> restricted = new ArrayList<>();
     private String kind = "node";
 
     @BeforeEach
@@ -103,7 +104,8 @@ class JoinRequestsTest {
         assertThat(ask(keys, Duration.ZERO).text("refused")).contains("only for an arbiter");
         assertThat(control.state().voters().awaited()).isEmpty();
         kind = "arbiter";
-        assertThat(ask(keys, Duration.ZERO).text("refused")).contains("n2 runs an earlier release");
+        ask(keys, Duration.ZERO);
+        assertThat(restricted).extracting(NodeName::value).containsExactly("n4");
     }
 
     @Test
@@ -154,17 +156,12 @@ class JoinRequestsTest {
         assertThat(ask(keys, Duration.ZERO).text("refused")).contains("has not made that token");
     }
 
-    /** The keys of the set-up, in a cluster that admits only data nodes. */
+    /** The keys of the set-up. */
     private final class Keys implements JoinKeys {
 
         @Override
         public HeldKeys held() {
             return held;
-        }
-
-        @Override
-        public Optional<String> obstacle() {
-            return Optional.of("n2 runs an earlier release");
         }
 
         @Override
@@ -178,8 +175,8 @@ class JoinRequestsTest {
         }
 
         @Override
-        public void restrict(NodeName arbiter) throws IOException {
-            throw new IOException("not expected");
+        public void restrict(NodeName arbiter) {
+            restricted.add(arbiter);
         }
     }
 }

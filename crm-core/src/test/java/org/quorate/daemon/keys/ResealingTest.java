@@ -12,7 +12,7 @@ class ResealingTest {
 
     @Test
     void everyValueOfEveryResourceAndAlertGetsItsNewText() {
-        var story = Story.withGraces(2).crm(
+        var story = Story.ofMembers(2).crm(
                 "primitive app ocf:quorate:Dummy params password=sealed:a token=sealed:b",
                 "alert chat /bin/true attributes key=sealed:c to sealed:d",
                 "alert trap /bin/true to sealed:e");

@@ -28,7 +28,7 @@ class IdleLooksTest implements AgentRunner {
 
     private static final long TICKET = 7;
 
-    private final Story story = Story.withGraces(2);
+    private final Story story = Story.ofMembers(2);
     private final List<AgentCall> calls = new ArrayList<>();
     private final List<Long> cancelled = new ArrayList<>();
     private final List<Command> submitted = new ArrayList<>();
@@ -60,7 +60,7 @@ class IdleLooksTest implements AgentRunner {
 
     private void pass(Duration time) {
         now += time.toNanos();
-        var self = new LocalState.Self(Story.n("n1"), "life", Story.UPGRADED, Inheritance.NOTHING,
+        var self = new LocalState.Self(Story.n("n1"), "life", Story.TRAITS, Inheritance.NOTHING,
                 LocalState.Pausing.POSSIBLE);
         var blank = LocalState.initial(self);
         looks.advance(new LocalState(self, new LocalState.Phase.In(Story.i(1), LocalState.Intent.STAY),

@@ -34,6 +34,7 @@ import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Stamps;
 import org.quorate.state.Story;
+import org.quorate.state.ownership.FeatureLevel;
 
 class StampAgesTest {
 
@@ -46,7 +47,7 @@ class StampAgesTest {
             1, 1
             """;
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
     private Duration passed = Duration.ofMinutes(1);
     private Duration step = Duration.ZERO;
     private final StampAges ages = new StampAges(this::wall, () -> passed.toNanos());
@@ -141,7 +142,7 @@ class StampAgesTest {
         startFails(1);
         for (int second = 0; second < 3000; second++) {
             pass(1, 0);
-            ages.applied(new Command.TurnOnGraces(wall()), true, story.state());
+            ages.applied(new Command.RaiseLevel(FeatureLevel.NEWEST, wall()), true, story.state());
         }
 
         assertThat(ageOfFailure()).hasSeconds(3000);

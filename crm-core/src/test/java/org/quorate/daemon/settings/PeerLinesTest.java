@@ -56,7 +56,7 @@ class PeerLinesTest {
         var bound = Stream.of("a:2", "b:2", "c:2").map(HostPort::parse).toList();
         var places = new VoterAddresses(N1,
                 new TreeMap<>(Map.of(N1, new PeerSettings(bound, HostPort.parse("a:1"), MemberRole.NODE))));
-        var story = Story.ofUpgraded(2);
+        var story = Story.ofMembers(2);
 
         story.apply(CommandCodec.decode(CommandCodec.encode(new Command.SetLinks("key",
                 List.of(voter("n1", "a", "b", "c"), voter("n2", "x", "y", "z")),

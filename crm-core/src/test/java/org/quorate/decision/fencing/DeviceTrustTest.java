@@ -46,13 +46,12 @@ class DeviceTrustTest {
     private long now;
 
     private static Traits booted(Boot boot) {
-        return new Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.EVIDENCE, boot);
+        return new Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST, boot);
     }
 
     private void configure(String... lines) {
         Stream.of("n1", "n2", "n3")
                 .forEach(node -> story.apply(joined(node, 1, booted(new Boot(node, node)))));
-        story.apply(new Command.TurnOnGraces(NOON));
         story.crm(lines).crm("primitive db ocf:quorate:Dummy meta isolation=fence");
         story.started("n1", 1, "fencer").started("n2", 1, "db");
     }

@@ -35,7 +35,7 @@ class FencePlanTest {
     private static final String DATA = "primitive db ocf:quorate:Dummy meta isolation=fence";
     private static final String DEVICE = "primitive fencer stonith:fence_lab";
 
-    private Story story = Story.withGraces(3).crm(DEVICE);
+    private Story story = Story.ofMembers(3).crm(DEVICE);
 
     private FencePlan plan() {
         return FencePlan.of(Situation.of(story.state(), NOON));
@@ -135,7 +135,7 @@ class FencePlanTest {
 
     @Test
     void ofTwoNodesOneIsFencedForAFailedStopOnlyIfTheOtherCanGoOnAlone() {
-        story = Story.withGraces(2).crm(DEVICE).started("n1", 1, "db").ran(stop("n1", 1, "db"), 1);
+        story = Story.ofMembers(2).crm(DEVICE).started("n1", 1, "db").ran(stop("n1", 1, "db"), 1);
         assertThat(plan().spared()).containsOnlyKeys(n("n1"));
         story.apply(new Command.FormPair(Story.PAIR, NOON));
         assertThat(plan().needs()).containsOnlyKeys(n("n1"));
@@ -178,7 +178,7 @@ class FencePlanTest {
 
     @Test
     void aLostOwnerThatIsBackDeniesNothing() {
-        story.started("n1", 1, "db").apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.started("n1", 1, "db").apply(Story.joined("n1", 2, Story.TRAITS));
 
         assertThat(takeover(start("n2", 1, "db"))).isInstanceOf(Takeover.Allowed.class);
     }

@@ -18,7 +18,7 @@ class UnprovenDevicesTest {
     @CsvSource(delimiter = '|', value = {"n1: disk,power | 0", "n1: disk power | 1", "n1: disk n2: power | 1",
             "n1: power | 1"})
     void itIsOfUseOnlyInALevelWithADeviceThatProves(String levels, int warnings) {
-        var story = Story.withGraces(2).crm(SBD, "primitive power stonith:fence_lab",
+        var story = Story.ofMembers(2).crm(SBD, "primitive power stonith:fence_lab",
                 "fencing_topology " + levels);
 
         assertThat(UnprovenDevices.warnings(story.state(), story.state().configuration())).hasSize(warnings);
@@ -26,7 +26,7 @@ class UnprovenDevicesTest {
 
     @Test
     void aWatchdogGuardsANodeInsteadButNotInAPair() {
-        var story = Story.withGraces(2).crm(SBD);
+        var story = Story.ofMembers(2).crm(SBD);
         story.apply(Story.joined("n1", 2, Story.WATCHED));
         assertThat(UnprovenDevices.unguarded(story.state(), NOON)).singleElement().asString()
                 .startsWith("n2 is unguarded: fence device disk does not count");

@@ -48,14 +48,14 @@ class VirtualWatchdogsTest {
             "primitive disk ocf:linbit:drbd;clone disks disk meta promotable=true",
             "primitive db ocf:quorate:Dummy meta isolation=fence"})
     void newDataIsRefusedAndOldDataIsUnsafe(String statements) {
-        var story = on(WatchdogKind.VIRTUAL, Story.withGraces(3));
+        var story = on(WatchdogKind.VIRTUAL, Story.ofMembers(3));
 
         assertThat(commit(story, statements)).singleElement().asString().contains("fence device",
                 "isolation=watchdog");
         assertThat(commit(story, "primitive web ocf:quorate:Dummy")).isEmpty();
         assertThat(VirtualWatchdogs.unsafe(story.state(), NOON)).map(Danger::text).singleElement().asString()
                 .contains("set isolation watchdog");
-        assertThat(commit(on(WatchdogKind.PLAIN, Story.withGraces(3)), statements)).isEmpty();
+        assertThat(commit(on(WatchdogKind.PLAIN, Story.ofMembers(3)), statements)).isEmpty();
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class VirtualWatchdogsTest {
             DATA + " meta exclusivity=at-least-one",
             "primitive address ocf:heartbeat:IPaddr2"})
     void whatAPauseCannotDoubleRaisesNoAlarm(String statements) {
-        var story = on(WatchdogKind.VIRTUAL, Story.withGraces(3));
+        var story = on(WatchdogKind.VIRTUAL, Story.ofMembers(3));
 
         assertThat(commit(story, statements)).isEmpty();
         assertThat(VirtualWatchdogs.unsafe(story.state(), NOON)).isEmpty();

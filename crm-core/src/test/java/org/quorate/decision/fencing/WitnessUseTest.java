@@ -129,7 +129,7 @@ class WitnessUseTest extends WitnessFixture {
 
     @Test
     void theDcChoosesANodeThatReachesTheWitness() {
-        story = withWitness(Story.withGraces(3));
+        story = withWitness(Story.ofMembers(3));
         submitAll();
         story.apply(report(N2, Optional.of(TERMS), "gone"));
 
@@ -145,7 +145,7 @@ class WitnessUseTest extends WitnessFixture {
         assertThat(UnprovenDevices.warnings(story.state(), story.state().configuration())).isEmpty();
 
         story.crm("primitive ping stonith:fence_heuristics_ping")
-                .apply(Story.joined("n2", 3, Story.UPGRADED));
+                .apply(Story.joined("n2", 3, Story.TRAITS));
 
         assertThat(UnprovenDevices.unguarded(story.state(), NOON)).singleElement().asString()
                 .startsWith("n2 is unguarded");

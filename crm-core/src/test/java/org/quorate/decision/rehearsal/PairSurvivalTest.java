@@ -34,7 +34,7 @@ class PairSurvivalTest {
 
     @BeforeEach
     void settle() {
-        var story = Story.withGraces(2).configure(primitive("mail"),
+        var story = Story.ofMembers(2).configure(primitive("mail"),
                 primitive("power", "stonith:fence_ipmilan", Map.of(), Map.of()));
         story.apply(new Command.FormPair(VOTERS, NOON));
         story.apply(story.edit(home("db", "n1"), home("mail", "n2")));

@@ -55,7 +55,7 @@ class RehearsalTest {
 
     /** A cluster at rest, in which all of these resources prefer n1. */
     static ClusterState running(int nodes, Resource.Primitive... more) {
-        var story = Story.withGraces(nodes).configure(more);
+        var story = Story.ofMembers(nodes).configure(more);
         story.apply(new Command.FormPair(voters(nodes), NOON));
         story.state().configuration().primitives().forEach(one -> story.apply(story.edit(
                 new ConfigurationEdit.PutConstraint(new Constraint.Location(r(one.id() + "-home"), one.id(),

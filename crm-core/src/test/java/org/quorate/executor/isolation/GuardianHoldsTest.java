@@ -160,7 +160,7 @@ class GuardianHoldsTest {
                 "now").start();
 
         assertThat(once.onExit().join().exitValue()).isZero();
-        assertThat(restart()).isEqualTo(new Inheritance.Listed(resuming, Set.of()));
+        assertThat(restart()).isEqualTo(new Inheritance(resuming, Set.of()));
         assertThat(List.of(web, db)).allMatch(ExecutorFixture::isAlive);
     }
 
@@ -192,8 +192,7 @@ class GuardianHoldsTest {
         assertThat(isAlive(db) || isAlive(shop.pidIn("service.pid"))).isFalse();
         assertThat(shop.isFrozen("db")).isFalse();
         assertThat(isAlive(web) && shop.isFrozen("web")).isTrue();
-        assertThat(restart()).isInstanceOfSatisfying(Inheritance.Listed.class,
-                left -> assertThat(left.paused()).containsExactly(new ResourceId("web")));
+        assertThat(restart().paused()).containsExactly(new ResourceId("web"));
     }
 
     @Test
@@ -217,9 +216,9 @@ class GuardianHoldsTest {
                 Map.of("web", SampleHolds.of(Guard.STOP, ZERO), "db", SampleHolds.of(Guard.WATCHDOG, LONG)));
         files.write(orders);
 
-        assertThat(restart()).isEqualTo(new Inheritance.Listed(orders, Set.of()));
+        assertThat(restart()).isEqualTo(new Inheritance(orders, Set.of()));
         assertThat(isAlive(web)).isFalse();
-        assertThat(restart()).isEqualTo(new Inheritance.Listed(orders, Set.of()));
+        assertThat(restart()).isEqualTo(new Inheritance(orders, Set.of()));
         assertThat(List.of(db, daemon.pid())).allMatch(ExecutorFixture::isAlive);
     }
 
@@ -261,29 +260,15 @@ class GuardianHoldsTest {
         awaitDeath(revived);
     }
 
-    /** Such a daemon knows no holds. At its start it keeps the deadline, with zeros for itself. */
-    private void downgrade(Duration left) throws IOException {
+    /** A daemon of version 0.1 wrote only the one deadline, which this guardian would not enforce. */
+    @Test
+    void noDaemonStartsWhileADeadlineWithoutHoldsRuns() throws IOException {
+        endGuardian();
         try (var record = TwinRecord.open(run.resolve("deadline"))) {
-            record.write(Posix.bootTime().plus(left).toMillis(), 0, 0);
+            record.write(Posix.bootTime().plus(LONG).toMillis(), 0, 0);
         }
-    }
 
-    @Test
-    void afterADowngradeEverythingDiesAtTheDeadline() throws IOException {
-        files.write(SampleHolds.orders(LONG, Map.of("web", SampleHolds.of(Guard.PAUSE, LONG))));
-
-        downgrade(ZERO);
-
-        awaitDeath(web);
-        awaitDeath(db);
-    }
-
-    @Test
-    void holdsFromBeforeADowngradeAreNotInherited() throws IOException {
-        files.write(SampleHolds.orders(LONG, Map.of("web", SampleHolds.of(Guard.PAUSE, LONG))));
-        downgrade(LONG);
-
-        assertThat(restart()).isInstanceOf(Inheritance.Unlisted.class).isEqualTo(restart());
+        assertThatThrownBy(this::restart).hasMessageContaining("version 0.1 has left resources running");
     }
 
     @Test

@@ -20,9 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.agent.AgentCall;
 import org.quorate.executor.ExecutorFixture;
+import org.quorate.executor.SampleHolds;
 import org.quorate.executor.linux.Posix;
 import org.quorate.executor.linux.ProcessTable;
-import org.quorate.node.isolation.Inheritance;
+import org.quorate.model.ResourceId;
+import org.quorate.node.isolation.GuardOrders;
+import org.quorate.state.Guard;
 
 /** Tests the guardian with a stand-in process as daemon. The order of its actions is read from its log. */
 class GuardianTest {
@@ -35,27 +38,38 @@ class GuardianTest {
 
     private ExecutorFixture shop;
     private Process daemon;
+    private OrderFiles orders;
     private final List<Process> guardians = new ArrayList<>();
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
         shop = ExecutorFixture.in(folder);
         daemon = new ProcessBuilder("sleep", "1000").start();
-        write(Duration.ZERO, daemon.pid());
+        orders = OrderFiles.inherit(shop.settings.folders().run(), daemon.pid(),
+                ProcessTable.stat(daemon.pid()).orElseThrow().startTicks());
+        orders.write(GuardOrders.NONE);
         shop.run(shop.agent("service", SERVICE), START);
     }
 
     @AfterEach
-    void close() {
+    void close() throws IOException {
+        orders.close();
         daemon.destroyForcibly();
         guardians.forEach(Process::destroyForcibly);
         shop.close();
     }
 
-    private void write(Duration deadline, long pid) throws IOException {
-        long ticks = pid == 0 ? 0 : ProcessTable.stat(pid).orElseThrow().startTicks();
-        var line = "%019d %010d %019d%n".formatted(deadline.toMillis(), pid, ticks);
-        Files.writeString(shop.settings.folders().run().resolve("deadline"), line + line);
+    /** Orders to kill {@code web} and {@code db} at that time. */
+    private void write(Duration deadline) throws IOException {
+        var hold = SampleHolds.of(Guard.STOP, Duration.ZERO);
+        orders.write(new GuardOrders(deadline.toNanos(), new TreeMap<>(
+                Map.of(new ResourceId("web"), hold, new ResourceId("db"), hold))));
+    }
+
+    /** The guardian stays as long as its daemon does. */
+    private void awaitEnd(Process guardian) throws InterruptedException {
+        daemon.destroyForcibly();
+        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
     }
 
     private Process watch() throws IOException {
@@ -71,27 +85,8 @@ class GuardianTest {
         return guardian;
     }
 
-    private String log() throws IOException {
-        return Files.readString(shop.settings.folders().run().resolve("guardian.log"));
-    }
-
     private static Duration in(int ms) {
         return Posix.bootTime().plusMillis(ms);
-    }
-
-    @Test
-    void killsADaemonOfAnEarlierReleaseFirstAndThenItsResources() throws Exception {
-        var guardian = watch();
-        assertThat(new ProcessBuilder("kill", "-STOP", Long.toString(daemon.pid())).start().waitFor())
-                .isZero();
-        long service = shop.pidIn("service-web");
-
-        write(in(300), daemon.pid());
-
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
-        assertThat(daemon.isAlive()).isFalse();
-        assertThat(ExecutorFixture.isAlive(service)).isFalse();
-        assertThat(log()).containsSubsequence("killed the daemon pid=" + daemon.pid(), "gave up resources");
     }
 
     @Test
@@ -99,7 +94,7 @@ class GuardianTest {
         watch();
         long service = shop.pidIn("service-web");
         var deadline = in(400);
-        write(deadline, daemon.pid());
+        write(deadline);
 
         await().atMost(Duration.ofSeconds(10)).pollInterval(Duration.ofMillis(1)).pollDelay(Duration.ZERO)
                 .until(() -> !ExecutorFixture.isAlive(service));
@@ -112,7 +107,7 @@ class GuardianTest {
     void killsNobodyWhileTheDeadlineIsRenewed() throws IOException {
         var guardian = watch();
         for (int turn = 0; turn < 20; turn++) {
-            write(in(2000), daemon.pid());
+            write(in(2000));
             await().pollDelay(Duration.ofMillis(20)).until(() -> true);
         }
 
@@ -127,9 +122,9 @@ class GuardianTest {
         long service = shop.pidIn("service.pid");
         var guardian = watch();
 
-        write(in(100), daemon.pid());
+        write(in(100));
 
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
@@ -140,9 +135,9 @@ class GuardianTest {
         long service = shop.pidIn("service.pid");
         var guardian = watch();
 
-        write(in(100), daemon.pid());
+        write(in(100));
 
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
@@ -154,21 +149,19 @@ class GuardianTest {
         Files.writeString(groups.resolve("web/cgroup.procs"), hidden.pid() + "\n");
         var guardian = watch(groups.toString());
 
-        write(in(100), daemon.pid());
+        write(in(100));
 
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(hidden.pid())).isFalse();
     }
 
     @Test
     void keepsWatchingAfterTheDaemonIsGone() throws Exception {
-        write(in(500), daemon.pid());
+        write(in(500));
         var guardian = watch();
         long service = shop.pidIn("service-web");
 
-        daemon.destroyForcibly();
-
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(service)).isFalse();
     }
 
@@ -176,23 +169,20 @@ class GuardianTest {
     void endsWithTheDaemonWhenThereIsNothingToGuard() throws Exception {
         var guardian = watch();
 
-        daemon.destroyForcibly();
-
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isTrue();
     }
 
     @Test
-    void sparesExemptResources() throws Exception {
+    void sparesAResourceWithoutAHold() throws Exception {
         var agent = shop.agent("service", SERVICE);
         shop.run(new AgentCall("edge", agent, START, new TreeMap<>(), new TreeMap<>(),
                 ExecutorFixture.call(agent, START, Map.of()).timeout()));
-        Files.writeString(shop.settings.folders().run().resolve("exempt"), "edge\n");
         var guardian = watch();
 
-        write(in(100), daemon.pid());
+        write(in(100));
 
-        assertThat(guardian.waitFor(Duration.ofSeconds(10))).isTrue();
+        awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(shop.pidIn("service-web"))).isFalse();
         assertThat(ExecutorFixture.isAlive(shop.pidIn("service-edge"))).isTrue();
     }
@@ -200,10 +190,10 @@ class GuardianTest {
     @Test
     void aRestartedDaemonInheritsTheDeadlineAndSurvivesIt() throws Exception {
         long service = shop.pidIn("service-web");
-        write(in(700), daemon.pid());
+        write(in(700));
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
-            assertThat(mine.inheritance()).isInstanceOf(Inheritance.Unlisted.class);
+            assertThat(mine.inheritance().orders().holds()).containsKey(new ResourceId("web"));
             ExecutorFixture.awaitDeath(service);
             assertThat(mine.isRunning()).isTrue();
 
@@ -215,11 +205,10 @@ class GuardianTest {
     @Test
     void aRestartedDaemonFirstKillsOverdueResources() throws Exception {
         long service = shop.pidIn("service-web");
-        write(in(-1000), daemon.pid());
+        write(in(-1000));
 
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
             assertThat(ExecutorFixture.isAlive(service)).isFalse();
-            assertThat(mine.inheritance()).isEqualTo(Inheritance.NOTHING);
             assertThat(mine.isRunning()).isTrue();
             Posix.kill(mine.pid());
             ExecutorFixture.awaitDeath(mine.pid());
@@ -233,7 +222,8 @@ class GuardianTest {
         long third;
         try (var mine = Guardian.start(shop.settings, SCRIPT)) {
             mine.keep(lost::set);
-            write(in(3000), 0);
+            mine.instruct(SampleHolds.orders(Duration.ofSeconds(3),
+                    Map.of("web", SampleHolds.of(Guard.STOP, Duration.ZERO))));
             long first = mine.pid();
 
             Posix.kill(first);

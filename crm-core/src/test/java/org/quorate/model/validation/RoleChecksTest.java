@@ -11,7 +11,7 @@ class RoleChecksTest {
     @ParameterizedTest
     @CsvSource({"ocf:heartbeat:galera,0", "ocf:linbit:drbd,1"})
     void severalPromotedInstancesNeedAQuorumOfTheirOwn(String agent, int problems) {
-        var story = Story.ofUpgraded(3).crm("primitive a " + agent, "ms as a meta master-max=3 ordered=true");
+        var story = Story.ofMembers(3).crm("primitive a " + agent, "ms as a meta master-max=3 ordered=true");
 
         assertThat(RoleChecks.problems(story.state().configuration())).hasSize(problems);
     }

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.quorate.agent.AgentAction;
 import org.quorate.agent.AgentCall;
-import org.quorate.membership.Timings;
 import org.quorate.model.AgentName;
 import org.quorate.model.Configuration;
 import org.quorate.model.ResourceId;
@@ -27,7 +26,7 @@ import org.quorate.state.Story;
 /** The terms and deadlines on which n1 holds {@code db}. */
 class HoldRuleTest {
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
     private final IsolationTimes times = new IsolationTimes(Configuration.EMPTY);
 
     private HoldTerms terms(ResourceId... found) {
@@ -45,7 +44,7 @@ class HoldRuleTest {
         story.ran(Story.demote("n2", 1, "db"), 0).adopt(fresh(promote("n1", 1, "db")));
 
         assertThat(terms().holding()).isEqualTo(Hold.Holding.PROMOTION);
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         assertThat(terms(r("db")).holding()).as("found by the next incarnation")
                 .isEqualTo(Hold.Holding.PROMOTION);
     }
@@ -82,11 +81,6 @@ class HoldRuleTest {
 
         assertThat(Duration.ofNanos(hold.killAt(0) - times.strict(Hold.NEVER).kill())).hasSeconds(3 + 5);
         assertThat(Duration.ofNanos(hold.resetAt(0))).hasSeconds(3 + 5 + 2);
-    }
-
-    @Test
-    void aStopWithoutAGraceHasItsPartOfTheBudget() {
-        assertThat(Duration.ofNanos(times.stopDeadline(0))).isEqualTo(Timings.DEFAULT.stopping());
     }
 
     @ParameterizedTest

@@ -22,11 +22,11 @@ class LogVerdictTest {
     private static final Hold PAUSED = new Hold(TERMS, Hold.Stage.PAUSED, new Hold.Tenure.Reported(0));
     private static final Hold RELEASED = new Hold(TERMS, Hold.Stage.RELEASED, new Hold.Tenure.HeldOver(0));
 
-    private final Story story = Story.withGraces(3).started("n1", 1, "db");
+    private final Story story = Story.ofMembers(3).started("n1", 1, "db");
 
     @BeforeEach
     void rejoin() {
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
     }
 
     private HeldResources held() {

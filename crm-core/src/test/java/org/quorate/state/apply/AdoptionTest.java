@@ -73,7 +73,7 @@ class AdoptionTest {
 
     @Test
     void refusesADecisionThatDropsAnActionWhichHasRunMeanwhile() {
-        var graced = Story.withGraces(3).started("n1", 1, "db");
+        var graced = Story.ofMembers(3).started("n1", 1, "db");
         graced.adopt(fresh(Story.stop("n1", 1, "db")), fresh(start("n2", 1, "db"), 1));
         var next = graced.next(carried(graced.action(1)));
 

@@ -31,7 +31,7 @@ class LeftoversTest {
 
     private static final int NOT_INSTALLED = 5;
 
-    private final Story story = Story.withGraces(2);
+    private final Story story = Story.ofMembers(2);
 
     /** An instance of a plain clone has no owner, so only its activity tells. */
     private void leaveAnInstance(int startExit, String then) {
@@ -79,7 +79,7 @@ class LeftoversTest {
     @CsvSource({"n1, false", "n2, true"})
     void aMissingAgentHasNothingToStopUnlessAnEarlierIncarnationHadIt(String owner, boolean hadNothing) {
         story.started(owner, 1, "db").apply(lost(owner, 1));
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         story.ran(start("n1", 2, "db"), NOT_INSTALLED);
 
         assertThat(Refusals.hadNothingToStop(story.state(), stop("n1", 2, "db"),

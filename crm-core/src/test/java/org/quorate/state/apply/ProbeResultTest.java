@@ -15,12 +15,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.model.Role;
 import org.quorate.state.Activity;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Progress.Ending;
+import org.quorate.state.RuleChange;
 import org.quorate.state.Story;
 
 /** Tests the results of probes, and the reattachment of resources that they find running. */
@@ -50,12 +50,12 @@ class ProbeResultTest {
     @Test
     void anInconclusiveProbeMeansStoppedIfTheNodeNeverOwnedTheResource() {
         for (int blind : new int[]{2, 5}) {
+            story.refresh("db");
             story.adopt(fresh(probe("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
-
             story.ended(1, blind);
 
             assertThat(story.activity("db", "n1")).isEqualTo(INACTIVE);
-            assertThat(ending(1)).isEqualTo(Ending.SUCCEEDED);
+            assertThat(ending(1)).as("no start follows it").isEqualTo(Ending.FAILED);
         }
     }
 
@@ -95,15 +95,15 @@ class ProbeResultTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 5, 7})
-    void aProbeThatFindsNothingIsNoFailure(int exit) {
+    @CsvSource({"2, FAILED", "5, FAILED", "7, SUCCEEDED"})
+    void aProbeThatFindsNothingIsNoFailure(int exit, Ending ending) {
         story.adopt(fresh(probe("n1", 1, "db")));
 
         story.ended(1, exit);
 
         assertThat(story.activity("db", "n1")).isEqualTo(INACTIVE);
         assertThat(story.resource("db").on(n("n1")).failures()).isEmpty();
-        assertThat(ending(1)).isEqualTo(Ending.SUCCEEDED);
+        assertThat(ending(1)).isEqualTo(ending);
     }
 
     @Test
@@ -190,7 +190,7 @@ class ProbeResultTest {
     @ParameterizedTest
     @CsvSource({"1, 7", "2, 7", "1, 1", "2, 1", "1, 0", "2, 0"})
     void aRefreshLeavesTheFirstOwnerHealthyInAnyOrderOfResults(int first, int exitOnN2) {
-        var told = refreshedAfterAFailedProbe(Story.withGraces(3));
+        var told = refreshedAfterAFailedProbe(Story.ofMembers(3));
 
         for (int number : new int[]{first, 3 - first}) {
             told.ended(number, number == 1 ? 0 : exitOnN2);
@@ -203,7 +203,7 @@ class ProbeResultTest {
 
     @Test
     void besideAnEarlierReleaseTheFirstOwnerCountsAsFoundSecond() {
-        var told = refreshedAfterAFailedProbe(story);
+        var told = refreshedAfterAFailedProbe(Story.ofEarlier(RuleChange.FREEZES.level(), 3));
 
         told.ended(1, 0);
 

@@ -1,7 +1,6 @@
 package org.quorate.state.ownership;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.quorate.state.Story.NOON;
 import static org.quorate.state.Story.i;
 import static org.quorate.state.Story.joined;
 import static org.quorate.state.Story.n;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.codec.StateCodec;
 import org.quorate.membership.NodeStanding;
 import org.quorate.state.Boot;
-import org.quorate.state.Command;
 import org.quorate.state.Evidence;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Traits;
@@ -32,14 +30,13 @@ class FormerOwnersTest {
 
     private final Story story = new Story();
 
-    private static Traits booted(String machine, String boot, int level) {
-        return new Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, level,
+    private static Traits booted(String machine, String boot) {
+        return new Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST,
                 new Boot(machine, boot));
     }
 
-    private void own(String meta, int level) {
-        Stream.of("n1", "n2", "n3").forEach(node -> story.apply(joined(node, 1, booted(node, node, level))));
-        story.apply(new Command.TurnOnGraces(NOON));
+    private void own(String meta) {
+        Stream.of("n1", "n2", "n3").forEach(node -> story.apply(joined(node, 1, booted(node, node))));
         story.crm("primitive web ocf:quorate:Dummy meta " + meta).started("n2", 1, "web");
     }
 
@@ -50,9 +47,9 @@ class FormerOwnersTest {
     @ParameterizedTest
     @ValueSource(strings = {"n2", "a clone that got its own machine id"})
     void everyClaimWaitsForTermsThatEndThoughTheProbeFindsNothing(String machine) {
-        own("grace=30s", FeatureLevel.EVIDENCE);
+        own("grace=30s");
 
-        story.apply(joined("n2", 2, booted(machine, "again", FeatureLevel.EVIDENCE)));
+        story.apply(joined("n2", 2, booted(machine, "again")));
         story.ran(probe("n2", 2, "web"), NOT_RUNNING);
 
         assertThat(story.resource("web").owners()).isEmpty();
@@ -65,8 +62,8 @@ class FormerOwnersTest {
 
     @Test
     void aSuccessfulClaimEndsTheWait() {
-        own("grace=30s", FeatureLevel.EVIDENCE);
-        story.apply(joined("n2", 2, booted("n2", "again", FeatureLevel.EVIDENCE)));
+        own("grace=30s");
+        story.apply(joined("n2", 2, booted("n2", "again")));
 
         story.started("n1", 1, "web");
 
@@ -75,11 +72,11 @@ class FormerOwnersTest {
 
     @Test
     void aSecondRebootKeepsTheLongerWait() {
-        own("grace=30s", FeatureLevel.EVIDENCE);
-        story.apply(joined("n2", 2, booted("n2", "again", FeatureLevel.EVIDENCE)));
+        own("grace=30s");
+        story.apply(joined("n2", 2, booted("n2", "again")));
         story.crm("primitive web ocf:quorate:Dummy meta grace=1s").adopt(Story.fresh(start("n2", 2, "web")));
 
-        story.apply(joined("n2", 3, booted("n2", "once more", FeatureLevel.EVIDENCE)));
+        story.apply(joined("n2", 3, booted("n2", "once more")));
 
         assertThat(awaitedBy("n1", 1)).singleElement().satisfies(owner -> {
             assertThat(owner.incarnation()).isEqualTo(i(2));
@@ -89,11 +86,11 @@ class FormerOwnersTest {
 
     @Test
     void dataIsFreedByTheJoinSoTheVotersAreToldToListenFirst() {
-        own("isolation=fence", FeatureLevel.EVIDENCE);
+        own("isolation=fence");
         var standings = MembershipFacts.standings(story.state(),
                 new TreeSet<>(story.state().nodes().keySet()));
 
-        story.apply(joined("n2", 2, booted("n2", "again", FeatureLevel.EVIDENCE)));
+        story.apply(joined("n2", 2, booted("n2", "again")));
 
         assertThat(standings.nodes().values()).map(NodeStanding::keepsData).containsExactly(false, true,
                 false);
@@ -102,11 +99,13 @@ class FormerOwnersTest {
     }
 
     @Test
-    void anEntryOfAnEarlierReleaseKeepsItsMeaning() {
-        own("grace=30s", FeatureLevel.ZONES);
+    void anEntryOfTheLastReleaseKeepsItsMeaning() {
+        var old = Story.ofLastRelease(3);
+        old.apply(joined("n2", 2, booted("n2", "first")));
+        old.started("n2", 2, "db");
 
-        story.apply(joined("n2", 2, booted("n2", "again", FeatureLevel.ZONES)));
+        old.apply(joined("n2", 3, booted("n2", "again")));
 
-        assertThat(story.state().evidence()).isEqualTo(Evidence.NONE);
+        assertThat(old.state().evidence()).isEqualTo(Evidence.NONE);
     }
 }

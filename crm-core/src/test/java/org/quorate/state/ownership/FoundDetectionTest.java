@@ -1,6 +1,5 @@
 package org.quorate.state.ownership;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.state.Story.NOON;
 import static org.quorate.state.Story.i;
@@ -22,7 +21,7 @@ import org.quorate.state.Story;
 
 class FoundDetectionTest {
 
-    private final Story story = Story.withGraces(3).configure(Story.primitive("db"));
+    private final Story story = Story.ofMembers(3).configure(Story.primitive("db"));
 
     @Test
     void stallsRaiseItUpToTenSecondsAndNeverLowerIt() {
@@ -49,7 +48,7 @@ class FoundDetectionTest {
         story.apply(stalls("n1", 4000));
 
         assertThat(detection(story)).hasMillis(500);
-        assertThat(FoundDetection.isInUse(story.state())).isFalse();
+        assertThat(story.state().configuration().foundDetection()).isEmpty();
     }
 
     @Test
@@ -83,22 +82,19 @@ class FoundDetectionTest {
                 new NodeStatus.Traits(NodeStatus.Kind.ARBITER, NodeStatus.Isolation.NONE,
                         FeatureLevel.NEWEST)));
         story.apply(stalls("arb", 4000));
-        story.apply(Story.joined("n3", 2,
-                new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
-                        FeatureLevel.ZONES)));
-        story.apply(stalls("n1", 4000));
+        var upgrading = Story.ofLastRelease(3);
+        upgrading.apply(stalls("n1", 4000));
 
         assertThat(detection(story)).hasMillis(500);
+        assertThat(detection(upgrading)).hasMillis(500);
     }
 
     @Test
-    void aSnapshotKeepsItAndNoEarlierReleaseMayReadThatOrJoin() {
+    void aSnapshotKeepsIt() {
         story.apply(stalls("n1", 4000));
         var snapshot = StateCodec.encode(story.state());
 
         assertThat(StateCodec.decode(snapshot).state()).isEqualTo(story.state());
-        assertThat(new String(snapshot, UTF_8)).contains("\"format\":6");
-        assertThat(FeatureLevel.inUse(story.state())).isEqualTo(FeatureLevel.EVIDENCE);
         assertThat(List.of(stalls("n1", 4000), calm("n1", 2000))).allSatisfy(
                 report -> assertThat(CommandCodec.decode(CommandCodec.encode(report))).isEqualTo(report));
     }
@@ -115,7 +111,7 @@ class FoundDetectionTest {
         List.of(calm("n1", 500), calm("n2", 500)).forEach(story::apply);
         assertThat(detection(story)).hasSeconds(1);
         story.apply(calm("n3", 500));
-        assertThat(FoundDetection.isInUse(story.state())).isFalse();
+        assertThat(story.state().configuration().foundDetection()).isEmpty();
     }
 
     @Test

@@ -31,7 +31,6 @@ import org.quorate.state.Boot;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.Outcome;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
 import org.quorate.state.Terms;
@@ -42,7 +41,7 @@ class GracesTest {
 
     private static final Duration PLAIN = Duration.ofMillis(515);
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     private PossibleOwner owner(String resource) {
         return story.resource(resource).owners().getFirst();
@@ -172,29 +171,13 @@ class GracesTest {
         story.configure(primitive("db", "isolation", "fence")).started("n1", 1, "db").apply(lost("n1", 1));
         story.adopt(fresh(Story.fence("n1", 1, "n2")));
         story.ended(1, 1);
-        story.apply(joined("n1", 2, Story.UPGRADED));
+        story.apply(joined("n1", 2, Story.TRAITS));
 
         story.adopt(fresh(probe("n1", 2, "db")));
         story.ended(1, 0);
 
         assertThat(story.activity("db", "n1")).isInstanceOf(Activity.Failing.class);
         assertThat(Graces.mayGiveBack(story.state(), r("db"), n("n1"))).as("to a later probe").isFalse();
-    }
-
-    @Test
-    void anOlderDaemonCannotJoinOrBeLeftBehind() {
-        assertThat(story.apply(joined("n1", 2))).isInstanceOf(Outcome.Refused.class);
-        assertThat(Story.ofMembers(3).apply(new Command.TurnOnGraces(NOON)))
-                .isInstanceOf(Outcome.Refused.class);
-    }
-
-    @Test
-    void gracesAreDueInANewClusterAndNotAfterAnUpgrade() {
-        var upgraded = Story.ofMembers(1);
-        upgraded.apply(joined("n1", 2, Story.UPGRADED));
-
-        assertThat(Graces.areDue(Story.ofUpgraded(3).state())).isTrue();
-        assertThat(Graces.areDue(upgraded.state())).isFalse();
     }
 
     @Test

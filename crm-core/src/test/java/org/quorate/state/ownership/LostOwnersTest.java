@@ -11,7 +11,6 @@ import static org.quorate.state.Story.start;
 import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +20,15 @@ import org.quorate.membership.Standing;
 import org.quorate.model.DataPosition;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.NodeStatus;
-import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.Outcome;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.RuleChange;
 import org.quorate.state.Story;
 
 /** What a lost node keeps, and what the voters are told of it. */
 class LostOwnersTest {
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     @Test
     void aClaimElsewhereForfeitsTheResourceEvenIfItNeverStartsThere() {
@@ -47,7 +45,7 @@ class LostOwnersTest {
     private void isFoundAfterItWasGivenAway() {
         story.started("n1", 1, "db").apply(lost("n1", 1));
         story.ran(start("n2", 1, "db"), 1).ran(stop("n2", 1, "db"), 0);
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         story.ran(probe("n1", 2, "db"), 0);
     }
 
@@ -86,7 +84,7 @@ class LostOwnersTest {
         story.apply(new Command.SilenceNoted(n("n1"), story.node("n1").changedAt(), Graces.DEFAULT, NOON));
         assertThat(Graces.protects(story.state(), n("n1"))).isFalse();
 
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
         story.apply(lost("n1", 2));
 
         assertThat(Graces.protects(story.state(), n("n1"))).isTrue();
@@ -97,7 +95,7 @@ class LostOwnersTest {
     void withoutAScoreOnlyANodeThatMayGetSomethingBackKeepsItsAttributes(String node, boolean isKept) {
         story.started("n1", 1, "db").set(node, "ping", "5");
 
-        story.apply(Story.joined(node, 2, Story.UPGRADED));
+        story.apply(Story.joined(node, 2, Story.TRAITS));
 
         assertThat(story.node(node).attributes().containsKey("ping")).isEqualTo(isKept);
     }
@@ -125,7 +123,7 @@ class LostOwnersTest {
 
     @Test
     void withoutGracesAFinderMayUseAnyTimingSinceItJoined() {
-        var old = Story.ofUpgraded(2).crm("property failure-detection=2s")
+        var old = atLevel(RuleChange.LAYOUTS).crm("property failure-detection=2s")
                 .crm("property failure-detection=1s")
                 .started("n2", 1, "db");
 
@@ -134,28 +132,25 @@ class LostOwnersTest {
 
     @Test
     void eachRuleHoldsFromTheFeatureLevelThatBroughtIt() {
-        assertThat(Graces.areDue(atLevel(FeatureLevel.GRACES).state())).isTrue();
+        assertThat(FeatureLevel.allowsActions(graced(RuleChange.GRACES))).isTrue();
         assertThat(TakeoverWaits
-                .takeoverWait(atLevel(FeatureLevel.CLONES).crm("property no-quorum-policy=fence").state()))
+                .takeoverWait(atLevel(RuleChange.CLONES).crm("property no-quorum-policy=fence").state()))
                 .isEqualTo(PossibleOwner.FOR_EVER);
-        assertThat(Pairs.areDue(graced(FeatureLevel.PAIRS), Story.PAIR)).isTrue();
-        assertThat(Allowances.toAskFor(graced(FeatureLevel.ALLOWANCES), n("n1"), Duration.ofSeconds(1)))
+        assertThat(Pairs.areDue(graced(RuleChange.PAIRS), Story.PAIR)).isTrue();
+        assertThat(Allowances.toAskFor(graced(RuleChange.ALLOWANCES), n("n1"), Duration.ofSeconds(1)))
                 .isPresent();
 
-        var locking = atLevel(FeatureLevel.LOCKS_AND_INQUIRIES);
+        var locking = atLevel(RuleChange.LOCKS);
         locking.set("n1", DataPosition.ATTRIBUTE + "db", "7");
         locking.apply(Story.joined("n1", 2, locking.node("n1").traits()));
         assertThat(locking.node("n1").attributes()).containsValue("7");
     }
 
-    private static Story atLevel(int level) {
-        var old = new Story();
-        var traits = new NodeStatus.Traits(NodeStatus.Kind.NODE, Isolation.GUARDIAN, level);
-        List.of("n1", "n2").forEach(node -> old.apply(Story.joined(node, 1, traits)));
-        return old;
+    private static Story atLevel(RuleChange change) {
+        return Story.ofEarlier(change.level(), 2);
     }
 
-    private static ClusterState graced(int level) {
+    private static ClusterState graced(RuleChange level) {
         var old = atLevel(level);
         old.apply(new Command.TurnOnGraces(NOON));
         return old.state();

@@ -45,10 +45,10 @@ class PairsTest {
 
     @Test
     void twoNewNodesBecomeAPairUnaskedAndOldOnesOnRequest() {
-        var two = Story.withGraces(2);
-        assertThat(Pairs.areDue(Story.withGraces(1).state(), Story.PAIR)).isFalse();
+        var two = Story.ofMembers(2);
+        assertThat(Pairs.areDue(Story.ofMembers(1).state(), Story.PAIR)).isFalse();
         assertThat(Pairs.areDue(two.state(), Story.PAIR)).isTrue();
-        two.apply(Story.joined("n2", 2, Story.UPGRADED));
+        two.apply(Story.joined("n2", 2, Story.TRAITS));
         assertThat(Pairs.areDue(two.state(), Story.PAIR)).isFalse();
         assertThat(Pairs.areDue(two.crm("property two-node=true").state(), Story.PAIR)).isTrue();
     }
@@ -58,13 +58,13 @@ class PairsTest {
         var voters = List.of(Story.PAIR.getFirst(),
                 new Voter(n("n2"), NodeStatus.Kind.ARBITER, 1, "n2:1", List.of("n2:2")));
 
-        assertThat(Pairs.areDue(Story.withGraces(2).state(), voters)).isFalse();
+        assertThat(Pairs.areDue(Story.ofMembers(2).state(), voters)).isFalse();
     }
 
     @Test
     void aChangeThatLeavesTwoDataNodesMakesAPair() {
         assertThat(Pairs
-                .isPair(Pairs.afterChange(Story.withGraces(2).state(), Voters.NONE.or(Story.PAIR, NOON))))
+                .isPair(Pairs.afterChange(Story.ofMembers(2).state(), Voters.NONE.or(Story.PAIR, NOON))))
                 .isTrue();
     }
 

@@ -111,7 +111,8 @@ class PresenceTest {
     }
 
     private static Command.NodeJoined joinedIn(String node, long incarnation, Boot boot) {
-        var traits = new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.NONE, 1, boot);
+        var traits = new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.NONE,
+                FeatureLevel.NEWEST, boot);
         return new Command.NodeJoined(n(node), i(incarnation), "life " + incarnation, traits, NOON);
     }
 
@@ -163,13 +164,15 @@ class PresenceTest {
     }
 
     @Test
-    void aNodeThatLeftOwnsNothing() {
-        story.started("n1", 1, "db");
+    void aNodeThatLeftOwnsOnlyWhatTheLogHasNotSeenStopped() {
+        story.configure(Story.primitive("web")).started("n1", 1, "db").started("n1", 1, "web");
         story.apply(leaving("n1", 1));
+        story.ran(Story.stop("n1", 1, "db"), 0);
 
         story.apply(left("n1", 1));
 
         assertThat(story.owners("db")).isEmpty();
+        assertThat(story.owners("web")).isEqualTo("n1#1(lost)");
     }
 
     @Test

@@ -29,7 +29,7 @@ class PromotionOwnersTest {
 
     private static final int PROMOTED = 8;
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     private void runTwoUniqueInstances() {
         story.crm("clone dbs db meta promotable=true globally-unique=true clone-max=2")

@@ -57,6 +57,11 @@ class RequestTest {
         return story.resource(resource).requests();
     }
 
+    private void assertStays(String resource, String node) {
+        assertThat(requests(resource)).singleElement().isInstanceOfSatisfying(Request.Stay.class,
+                stay -> assertThat(stay.on()).isEqualTo(n(node)));
+    }
+
     private void failed(String node, String resource) {
         story.adopt(fresh(start(node, 1, resource)));
         story.ended(1, 1);
@@ -71,7 +76,7 @@ class RequestTest {
         assertThat(requests("db")).hasSize(1);
         story.ended(1, 0);
 
-        assertThat(requests("db")).isEmpty();
+        assertStays("db", "n2");
     }
 
     @Test
@@ -100,7 +105,7 @@ class RequestTest {
 
         move("db", "n1");
 
-        assertThat(requests("db")).isEmpty();
+        assertStays("db", "n1");
     }
 
     @Test
@@ -112,7 +117,7 @@ class RequestTest {
         assertThat(requests("site")).hasSize(1);
         story.started("n2", 1, "web");
 
-        assertThat(requests("site")).isEmpty();
+        assertStays("site", "n2");
     }
 
     @Test
@@ -127,7 +132,7 @@ class RequestTest {
     @Test
     void movesOnlyToANodeThatIsThereAndRunsResources() {
         story.apply(new Command.NodeJoined(n("a1"), Story.i(1), "life",
-                new NodeStatus.Traits(Kind.ARBITER, NodeStatus.Isolation.NONE, 1), NOON));
+                new NodeStatus.Traits(Kind.ARBITER, NodeStatus.Isolation.NONE, FeatureLevel.NEWEST), NOON));
 
         assertThat(move("db", "n7")).isInstanceOf(Outcome.Refused.class);
         assertThat(move("db", "a1")).isInstanceOf(Outcome.Refused.class);

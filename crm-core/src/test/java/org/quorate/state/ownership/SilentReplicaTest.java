@@ -14,7 +14,7 @@ import org.quorate.state.Story;
 class SilentReplicaTest {
 
     private static Map<String, String> afterItsReturn(int level, String boot) {
-        var story = new Story();
+        var story = level == FeatureLevel.NEWEST ? new Story() : Story.ofLastRelease(0);
         story.apply(Story.joined("n1", 1, traits(level, "first")));
         story.set("n1", "master-db", "5");
         story.set("n1", "db-status", "streaming");
@@ -30,16 +30,16 @@ class SilentReplicaTest {
 
     @Test
     void itKeepsWhatItsAgentHasSet() {
-        assertThat(afterItsReturn(FeatureLevel.EVIDENCE, "first")).containsOnlyKeys("master-db", "db-status");
+        assertThat(afterItsReturn(FeatureLevel.NEWEST, "first")).containsOnlyKeys("master-db", "db-status");
     }
 
     @Test
     void aRebootEndsTheInstanceAndItsScore() {
-        assertThat(afterItsReturn(FeatureLevel.EVIDENCE, "second")).isEmpty();
+        assertThat(afterItsReturn(FeatureLevel.NEWEST, "second")).isEmpty();
     }
 
     @Test
     void anOlderLogKeepsItsMeaning() {
-        assertThat(afterItsReturn(FeatureLevel.ZONES, "first")).isEmpty();
+        assertThat(afterItsReturn(FeatureLevel.NEWEST - 1, "first")).isEmpty();
     }
 }

@@ -20,7 +20,7 @@ class SpareWatchdogsTest {
             "SPARE, 3, property fencing-enabled=false, STOP"})
     void anUnaskedWatchdogGuardsOnlyWhatWouldNotFailOverWithoutIt(WatchdogKind kind, int nodes,
             String statement, Guard guard) {
-        var story = Story.withGraces(nodes).crm("primitive db ocf:heartbeat:Filesystem", statement);
+        var story = Story.ofMembers(nodes).crm("primitive db ocf:heartbeat:Filesystem", statement);
         story.apply(Story.joined("n1", 2, Story.WATCHED.with(kind)));
 
         assertThat(new TermsRule(story.state(), Story.NOON).of(Story.r("db"), Story.n("n1"), Optional.empty())

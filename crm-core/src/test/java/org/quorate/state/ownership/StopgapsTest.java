@@ -13,17 +13,16 @@ class StopgapsTest {
     private static final String CONFIRMED = ASKED + " unfenced-pair=true";
 
     @Test
-    void onlyTwoNodesWithGracesAndTheConfirmationAreAnUnfencedPair() {
-        assertThat(Stopgaps.isUnfenced(Story.withGraces(2).crm(CONFIRMED).state())).isTrue();
+    void onlyTwoNodesWithTheConfirmationAreAnUnfencedPair() {
+        assertThat(Stopgaps.isUnfenced(Story.ofMembers(2).crm(CONFIRMED).state())).isTrue();
 
-        assertThat(Stopgaps.isUnfenced(Story.withGraces(2).crm(ASKED).state())).isFalse();
-        assertThat(Stopgaps.isUnfenced(Story.withGraces(3).crm(CONFIRMED).state())).isFalse();
-        assertThat(Stopgaps.isUnfenced(Story.ofUpgraded(2).crm(CONFIRMED).state())).isFalse();
+        assertThat(Stopgaps.isUnfenced(Story.ofMembers(2).crm(ASKED).state())).isFalse();
+        assertThat(Stopgaps.isUnfenced(Story.ofMembers(3).crm(CONFIRMED).state())).isFalse();
     }
 
     @Test
     void thereOnlyWhatIsSaidToBeAtMostOneNeedsAMajority() {
-        var configuration = Story.withGraces(2)
+        var configuration = Story.ofMembers(2)
                 .crm(CONFIRMED, "primitive disk ocf:quorate:Dummy meta exclusivity=at-most-one").state()
                 .configuration();
 

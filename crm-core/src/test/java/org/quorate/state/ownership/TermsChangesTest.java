@@ -34,7 +34,7 @@ class TermsChangesTest {
 
     private static final String SHARED_DB = "primitive db ocf:quorate:Dummy meta exclusivity=at-least-one";
 
-    private final Story story = Story.withGraces(3);
+    private final Story story = Story.ofMembers(3);
 
     private OwnerTerms terms() {
         return story.owner("db", "n1").terms();
@@ -102,7 +102,8 @@ class TermsChangesTest {
 
     @Test
     void everyChangeOfThePresencesTheVotersOrANodesTimesHasTheTermsReviewed() {
-        assertThat(List.of(new Command.TurnOnGraces(NOON), Story.joined("n1", 2), lost("n1", 1),
+        assertThat(List.of(new Command.TurnOnGraces(NOON), new Command.RaiseLevel(FeatureLevel.NEWEST, NOON),
+                Story.joined("n1", 2), lost("n1", 1),
                 new Command.NodeLeaving(n("n1"), i(1), NOON), new Command.NodeLeft(n("n1"), i(1), NOON),
                 new Command.NodeRestarting(n("n1"), i(1), Command.NodeRestarting.WINDOW, NOON),
                 new Command.ChangeVoters("k", NOON, Story.ORIGIN, -1, Story.PAIR,
@@ -178,7 +179,7 @@ class TermsChangesTest {
     void whatHasEscapedStaysUnguardedInTheNextIncarnation() {
         story.started("n1", 1, "db");
         confirm(r("db"));
-        story.apply(Story.joined("n1", 2, Story.UPGRADED));
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
 
         story.ran(probe("n1", 2, "db"), 0);
 
@@ -198,7 +199,6 @@ class TermsChangesTest {
 
         confirm();
         assertThat(story.owner("db", "n1").requiresFencing()).isFalse();
-        assertThat(FeatureLevel.inUse(story.state())).isEqualTo(FeatureLevel.EVIDENCE);
     }
 
     @Test
@@ -248,7 +248,7 @@ class TermsChangesTest {
     @Test
     void anOwnerThatWasNotProbedSinceARestartIsShieldedByItsFamily() {
         story.crm("primitive web ocf:quorate:Dummy", "group both db web").started("n1", 1, "db")
-                .apply(Story.joined("n1", 2, Story.UPGRADED));
+                .apply(Story.joined("n1", 2, Story.TRAITS));
 
         story.crm("primitive web ocf:quorate:Dummy meta is-managed=false").apply(lost("n1", 2));
 

@@ -19,6 +19,7 @@ import org.quorate.state.Boot;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Outcome;
+import org.quorate.state.RuleChange;
 import org.quorate.state.Story;
 import org.quorate.state.Voter;
 import org.quorate.state.work.Work;
@@ -32,7 +33,7 @@ class WitnessesTest extends WitnessFixture {
     }
 
     private void threeNodes() {
-        story = withWitness(Story.withGraces(3));
+        story = withWitness(Story.ofMembers(3));
         submitAll();
     }
 
@@ -48,7 +49,6 @@ class WitnessesTest extends WitnessFixture {
         assertThat(standing(N1).terms()).contains(TERMS);
         assertThat(standing(N2).terms()).isEmpty();
         assertThat(StateCodec.decode(StateCodec.encode(story.state())).state()).isEqualTo(story.state());
-        assertThat(FeatureLevel.inUse(story.state())).isEqualTo(FeatureLevel.WITNESS);
     }
 
     @Test
@@ -153,23 +153,22 @@ class WitnessesTest extends WitnessFixture {
     }
 
     @Test
-    void aNodeNeedsAJoinTheNewestVersionEverywhereAndGraces() {
-        story = withWitness(Story.ofUpgraded(2));
+    void aNodeNeedsAJoinANewVersionEverywhereAndGraces() {
+        story = withWitness(Story.ofEarlier(FeatureLevel.NEWEST, 2));
         assertThat(Witnesses.obstacle(story.state(), Story.n("n3")).orElseThrow()).contains("never joined");
-        assertThat(Witnesses.obstacle(story.state(), N1).orElseThrow()).contains("turn-on-graces");
+        assertThat(Witnesses.obstacle(story.state(), N1)).isPresent();
 
-        story.apply(Story.joined("n3", 1));
+        story.apply(new Command.TurnOnGraces(Story.NOON));
+        story.apply(Story.joined("n3", 1, Story.traitsAt(RuleChange.ACCESS.level())));
 
-        assertThat(Witnesses.obstacle(story.state(), N1).orElseThrow()).contains("upgrade [n3]");
+        assertThat(Witnesses.obstacle(story.state(), N1).orElseThrow()).contains("upgrade of [n3]");
     }
 
     @Test
     void theFirstVersionWithAWitnessIsNewEnough() {
-        story = withWitness(Story.withGraces(2));
-        story.apply(Story.joined("n3", 1, new NodeStatus.Traits(NodeStatus.Kind.NODE,
-                NodeStatus.Isolation.GUARDIAN, FeatureLevel.WITNESS)));
+        story = withWitness(Story.ofLastRelease(2));
+        story.apply(Story.joined("n3", 1, Story.traitsAt(RuleChange.WITNESS.level())));
 
-        assertThat(FeatureLevel.of(story.state())).isEqualTo(FeatureLevel.WITNESS);
         assertThat(Witnesses.obstacle(story.state(), N1)).isEmpty();
     }
 

@@ -12,6 +12,7 @@ import org.quorate.node.LocalState;
 import org.quorate.node.NodeEffect;
 import org.quorate.node.isolation.Inheritance;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 
 /** A machine: its daemon, its guardian's orders and the state of the resource. */
 final class Host {
@@ -44,7 +45,7 @@ final class Host {
         static DaemonState none(NodeName name, NodeStatus.Kind kind, Standings known) {
             return new DaemonState(HeartbeatState.begin(known, 0), Long.MAX_VALUE, LocalState.initial(
                     new LocalState.Self(name, name.value(), new NodeStatus.Traits(kind,
-                            NodeStatus.Isolation.GUARDIAN, 1), Inheritance.NOTHING,
+                            NodeStatus.Isolation.GUARDIAN, FeatureLevel.NEWEST), Inheritance.NOTHING,
                             LocalState.Pausing.POSSIBLE)),
                     Long.MAX_VALUE);
         }

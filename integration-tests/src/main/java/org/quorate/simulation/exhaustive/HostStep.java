@@ -209,7 +209,7 @@ final class HostStep extends HostSite {
     }
 
     private Inheritance inheritance() {
-        return new Inheritance.Listed(machine.orders(), machine.service() == MachineState.Service.PAUSED
+        return new Inheritance(machine.orders(), machine.service() == MachineState.Service.PAUSED
                 ? Set.of(NextSteps.DB)
                 : Set.of());
     }

@@ -22,9 +22,12 @@ import org.quorate.simulation.exhaustive.Host.Health;
 import org.quorate.simulation.exhaustive.Host.Post;
 import org.quorate.simulation.exhaustive.Instance.Owned;
 import org.quorate.simulation.exhaustive.SearchState.Spent;
+import org.quorate.simulation.scenario.GraceSetup;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
+import org.quorate.state.ownership.Graces;
 
 /** Builds the initial state at time zero: all nodes are members with leases, and one runs the resource. */
 final class InitialState {
@@ -56,9 +59,7 @@ final class InitialState {
         var whole = settled(new SearchState(0, empty, down.stream()
                 .map(p -> hosts.react(p, 0, new LocalEvent.Restart(empty)).after()).toList(),
                 Spent.NOTHING, Replica.All.NONE));
-        if (instance.grace().isPresent()) {
-            whole = agreed(whole, new Command.TurnOnGraces(NextSteps.AT));
-        }
+        whole = agreed(whole, new Command.RaiseLevel(FeatureLevel.NEWEST, NextSteps.AT));
         if (instance.isPair()) {
             whole = agreed(whole, new Command.FormPair(instance.voters(), NextSteps.AT));
         }
@@ -226,8 +227,10 @@ final class InitialState {
                     AgentName.parse("stonith:fence_switch").orElseThrow(),
                     List.of(NvSet.of(Map.of("pcmk_host_list", "n1 n2"))), List.of(), List.of())));
         }
-        instance.grace().ifPresent(
-                grace -> edits.add(new ConfigurationEdit.SetMeta(db, "grace", grace.toMillis() + "ms")));
+        edits.add(instance.grace()
+                .map(grace -> new ConfigurationEdit.SetMeta(db, "grace", grace.toMillis() + "ms"))
+                .orElse(new ConfigurationEdit.SetMeta(db, "on-lease-loss", "stop")));
+        edits.add(GraceSetup.defaultGrace(instance.grace().map(_ -> Graces.DEFAULT.toMillis()).orElse(0L)));
         return new Command.EditConfiguration("db", NextSteps.AT, new Origin("root", "n1", "search"), "", -1,
                 edits);
     }

@@ -20,7 +20,7 @@ import org.quorate.state.Voter;
  * @param ppm the drift of each clock, in microseconds per second
  * @param opening the initial state
  * @param quantum the length of one time step, in true time
- * @param grace that of the resource; empty in an upgraded cluster that has not turned graces on
+ * @param grace that of a resource which is paused; empty for one that is stopped when the lease ends
  */
 public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMap<NodeName, Long> ppm,
         Duration quantum, Owned owned, Opening opening, Limits limits, Optional<Duration> grace) {
@@ -125,7 +125,7 @@ public record Instance(String name, SortedMap<NodeName, Kind> machines, SortedMa
         this(name, machines, ppm, quantum, owned, opening, limits, Optional.empty());
     }
 
-    /** Turns graces on. Two time steps together grow by as much as the takeover wait does. */
+    /** Has the resource paused. Two time steps together grow by as much as the takeover wait does. */
     public Instance withGrace(Duration length) {
         return new Instance(name + ", a grace of " + length.toMillis() + " ms", machines, ppm,
                 quantum.plus(Timings.withDrift(length).dividedBy(2)), owned, opening, limits,

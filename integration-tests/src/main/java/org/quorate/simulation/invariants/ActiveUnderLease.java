@@ -1,7 +1,6 @@
 package org.quorate.simulation.invariants;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -63,13 +62,13 @@ public final class ActiveUnderLease implements Invariant {
     }
 
     private static boolean hasNoTerms(ClusterState state, Instance arrival) {
-        return state.hasGraces() && state.resource(arrival.resource()).owners().stream()
+        return state.resource(arrival.resource()).owners().stream()
                 .anyMatch(owner -> owner.node().equals(arrival.node()) && !owner.isArriving()
                         && owner.terms().newest().isEmpty());
     }
 
     private static boolean hasFoundAnOwner(Agreed entry) {
-        return entry.after().hasGraces() && entry.after().resources().entrySet().stream()
+        return entry.after().resources().entrySet().stream()
                 .anyMatch(resource -> resource.getValue().owners().stream().anyMatch(owner -> entry.before()
                         .resource(resource.getKey()).owners().stream()
                         .noneMatch(old -> old.node().equals(owner.node()))));
@@ -104,7 +103,7 @@ public final class ActiveUnderLease implements Invariant {
                 .anyMatch(owner -> owner.node().equals(machine.name()) && owner.isArriving())) {
             return Promise.FOR_EVER;
         }
-        var family = state.hasGraces() ? world.cib().family(resource) : List.of(resource);
+        var family = world.cib().family(resource);
         boolean isKilled = family.stream()
                 .allMatch(member -> world.power().isEndedByWaiting(member, machine.name()))
                 && !unproved.contains(new Instance(resource, machine.name()))

@@ -52,9 +52,6 @@ public final class GracesAreKept implements Invariant {
                 awaySince.putIfAbsent(name, world.agenda().now());
             }
         });
-        if (!entry.before().hasGraces()) {
-            return;
-        }
         for (var action : entry.newActions()) {
             if (action.work() instanceof Work.Fence fence) {
                 fenced(world.machine(fence.target()), entry.before());

@@ -43,7 +43,7 @@ public final class HealthyIsLeftAlone implements Invariant {
         }
         boolean takesDown = call.action() == AgentAction.STOP || call.action() == AgentAction.DEMOTE;
         if (takesDown && world.cib().services().contains(resource) && machine.services().isHealthy(resource)
-                && world.agenda().now() > Scenario.BOOT && world.log().newest().hasGraces()) {
+                && world.agenda().now() > Scenario.BOOT) {
             require(world.excuses().mayMove(), () -> "the DC orders " + call.action().word() + " " + resource
                     + " on " + machine + ", though nothing has failed, was asked for or was taken over");
         }

@@ -27,7 +27,7 @@ public final class UnmanagedIsLeftAlone implements Invariant {
             require(!(action.work() instanceof Work.Run run && CHANGES.contains(run.task())
                     && Promise.isUnmanaged(configuration, run.resource())),
                     () -> action.work() + " is adopted for an unmanaged resource");
-            require(!(action.work() instanceof Work.Fence && entry.before().hasGraces()
+            require(!(action.work() instanceof Work.Fence
                     && OptionCatalog.isOn(configuration, "maintenance-mode")),
                     () -> action.work() + " is adopted in maintenance-mode");
         }

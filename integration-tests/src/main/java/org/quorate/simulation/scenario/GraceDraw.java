@@ -14,7 +14,6 @@ import org.quorate.simulation.scenario.Trouble.Act;
 /** Adds a random {@link GraceSetup} to a scenario, and the hiccups and planned work that graces are for. */
 final class GraceDraw {
 
-    private static final int OLD_TERMS_PERCENT = 10;
     private static final int UPGRADED_PERCENT = 10;
     /** So many runs have no other troubles, so that nothing excuses harm. */
     private static final int ONLY_HICCUPS_PERCENT = 15;
@@ -36,9 +35,8 @@ final class GraceDraw {
     }
 
     Scenario draw() {
-        int age = dice.below(100);
-        var release = age < OLD_TERMS_PERCENT + UPGRADED_PERCENT ? Release.WITHOUT_GRACES : Release.NEWEST;
-        if (age < UPGRADED_PERCENT) {
+        var release = dice.below(100) < UPGRADED_PERCENT ? Release.LAST : Release.NEWEST;
+        if (release == Release.LAST) {
             troubles.add(new Trouble.Upgrade(Scenario.BOOT + dice.millis(0, 2000)));
         }
         boolean onlyHiccups = dice.chance(ONLY_HICCUPS_PERCENT);

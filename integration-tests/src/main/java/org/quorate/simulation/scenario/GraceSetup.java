@@ -26,16 +26,12 @@ public record GraceSetup(Release release, SortedSet<NodeName> watchdogs, SortedS
 
     /** The release that the nodes run at first. */
     public enum Release {
-        WITHOUT_GRACES, NEWEST
+        LAST, NEWEST
     }
 
     /** A new cluster at its defaults. */
     public static final GraceSetup DEFAULT = new GraceSetup(Release.NEWEST, Collections.emptySortedSet(),
             Collections.emptySortedSet(), List.of());
-    /** A cluster that keeps the terms of an earlier release. */
-    public static final GraceSetup OFF = new GraceSetup(Release.WITHOUT_GRACES, Collections.emptySortedSet(),
-            Collections.emptySortedSet(), List.of());
-
     public GraceSetup {
         watchdogs = Collections.unmodifiableSortedSet(new TreeSet<>(watchdogs));
         unpausing = Collections.unmodifiableSortedSet(new TreeSet<>(unpausing));

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import org.quorate.membership.NodeName;
 import org.quorate.simulation.environment.Dice;
-import org.quorate.state.ownership.Pairs;
 
 /**
  * Makes a drawn scenario one of two machines: mostly with a device, with times that fit a run, and no lost
@@ -70,9 +69,7 @@ final class PairDraw {
         if (dice.chance(80)) {
             graces = graces.with(GraceSetup.property("priority-fencing-delay", dice.below(3) + "s"));
         }
-        return graces.release() == GraceSetup.Release.WITHOUT_GRACES && dice.chance(70)
-                ? graces.with(GraceSetup.property(Pairs.OPTION, "true"))
-                : graces;
+        return graces;
     }
 
     private long when() {

@@ -88,7 +88,7 @@ public sealed interface Trouble {
     /** An administrator restarts the daemon, and its resources keep running. */
     record Restart(long at, NodeName node) implements Trouble {}
 
-    /** An administrator upgrades one node after the other, and turns graces on. */
+    /** An administrator upgrades one node after the other. */
     record Upgrade(long at) implements Trouble {}
 
     /** An administrator restarts the services that are in maintenance. They escape the guardian. */

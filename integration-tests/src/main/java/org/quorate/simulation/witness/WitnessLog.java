@@ -51,7 +51,7 @@ final class WitnessLog {
         for (var node : NODES) {
             log = log.joined(node);
         }
-        log = log.then(new Command.TurnOnGraces(AT));
+        log = log.then(new Command.RaiseLevel(FeatureLevel.NEWEST, AT));
         log = searched.hasArbiter()
                 ? log.joined(new NodeName("a1"))
                 : log.then(new Command.FormPair(NODES.stream().map(

@@ -32,7 +32,7 @@ final class CommitObserver {
             case Command.ConfirmDead _ -> note(FaultEffect.CONFIRMED_DEAD, applied);
             case Command.TermsTaken _ -> note(FaultEffect.TERMS_TAKEN, applied);
             case Command.SilenceNoted _ -> note(FaultEffect.GRACE_ENDED, applied);
-            case Command.TurnOnGraces _ when world.graces().release() != GraceSetup.Release.NEWEST ->
+            case Command.RaiseLevel _ when world.graces().release() != GraceSetup.Release.NEWEST ->
                 note(FaultEffect.UPGRADED, applied);
             case Command.NodeLeft _ -> note(FaultEffect.NODE_LEFT, applied);
             case Command.VotersSettled _ -> note(FaultEffect.VOTERS_SETTLED, applied);

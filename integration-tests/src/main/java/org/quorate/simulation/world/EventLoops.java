@@ -247,7 +247,7 @@ public final class EventLoops {
         daemon.life().in(took, () -> {
             deciding = false;
             var now = machine.clock().wall();
-            var paced = Controller.paced(Controller.unlessOvertaken(step, daemon.state(), now),
+            var paced = Controller.paced(step,
                     Duration.ofNanos(took), now);
             dc = paced.state();
             perform(paced.effects());

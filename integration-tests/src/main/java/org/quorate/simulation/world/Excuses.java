@@ -51,7 +51,7 @@ public final class Excuses {
     }
 
     /** The operator has asked for something that can move services. */
-    void asked() {
+    public void asked() {
         mayMove = true;
     }
 

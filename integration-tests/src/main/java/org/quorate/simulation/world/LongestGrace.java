@@ -25,7 +25,7 @@ public final class LongestGrace {
         if (entry.command() instanceof Command.NodeRestarting) {
             planned = Math.max(planned, Command.NodeRestarting.WINDOW.toNanos());
         }
-        if (!state.hasGraces() || state.configuration().primitives().isEmpty()) {
+        if (state.configuration().primitives().isEmpty()) {
             return;
         }
         if (state.voters().hasPairRules()) {
@@ -36,7 +36,7 @@ public final class LongestGrace {
             planned = Math.max(planned, Promise.quorumGrace(state.configuration()) + STOPPING
                     + Command.NodeRestarting.WINDOW.toNanos());
         }
-        if (entry.command() instanceof Command.EditConfiguration || !entry.before().hasGraces()) {
+        if (entry.command() instanceof Command.EditConfiguration) {
             for (var resource : world.cib().services()) {
                 world.machines().forEach(machine -> configured = Math.max(configured,
                         Promise.grace(state.configuration(), resource, machine)));

@@ -185,7 +185,7 @@ public final class Operator {
         }));
     }
 
-    private void submit(NodeName node, Command command) {
+    public void submit(NodeName node, Command command) {
         submit(node, command, _ -> {});
     }
 

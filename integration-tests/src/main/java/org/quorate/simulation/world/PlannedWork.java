@@ -24,7 +24,7 @@ final class PlannedWork {
 
     /** The feature level of a daemon that starts now. */
     int featureLevel() {
-        return release == GraceSetup.Release.NEWEST ? FeatureLevel.NEWEST : FeatureLevel.LAYOUTS;
+        return release == GraceSetup.Release.NEWEST ? FeatureLevel.NEWEST : FeatureLevel.NEWEST - 1;
     }
 
     /** Asks all daemons to leave. Each is started again that long after its exit. */
@@ -46,11 +46,19 @@ final class PlannedWork {
         }
     }
 
-    /** Installs the newest release, restarts one daemon after the other, and turns graces on. */
+    /** Does what the DC of the last release did in a new cluster. */
+    void turnOnGraces() {
+        if (release == GraceSetup.Release.LAST && !FeatureLevel.allowsActions(world.log().newest())) {
+            world.operator().turnOnGraces();
+            world.agenda().in(LOOK_EVERY, this::turnOnGraces);
+        }
+    }
+
+    /** Installs the newest release, and restarts one daemon after the other. */
     void upgrade() {
         release = GraceSetup.Release.NEWEST;
         var state = world.log().newest();
-        if (state.hasGraces() || world.agenda().now() >= end) {
+        if (FeatureLevel.isNewest(state) || world.agenda().now() >= end) {
             return;
         }
         var old = state.nodes().entrySet().stream()
@@ -58,7 +66,7 @@ final class PlannedWork {
         if (old.isEmpty()) {
             // A voter that has not joined yet is not in the state.
             world.machines().stream().filter(PlannedWork::runsOldDaemon).findFirst()
-                    .ifPresentOrElse(this::restart, world.operator()::turnOnGraces);
+                    .ifPresent(this::restart);
         } else if (old.get().getValue().presence() == NodeStatus.Presence.MEMBER
                 && runsOldDaemon(world.machine(old.get().getKey()))) {
             restart(world.machine(old.get().getKey()));

@@ -41,7 +41,7 @@ public record Promise(long grace, long runs, long lives, long stops) {
     static Promise of(ClusterState state, ResourceId resource, Machine machine) {
         var world = machine.world();
         var configuration = state.configuration();
-        if (!state.hasGraces() || isMigrating(state)) {
+        if (isMigrating(state)) {
             return NONE;
         }
         if (isUnmanaged(configuration, resource)) {

@@ -170,7 +170,7 @@ public final class Promises {
 
     /** An unpromoted instance has no owner. Only maintenance promises it something. */
     private Promise withoutOwner(ResourceId resource) {
-        return machine.services().isActive(resource) && applied.hasGraces()
+        return machine.services().isActive(resource)
                 && machine.world().claim(resource) == Claim.PROMOTE
                 && !machine.services().isPromoted(resource)
                 && Promise.isUnmanaged(applied.configuration(), resource) ? Promise.UNTOUCHED : Promise.NONE;
@@ -229,7 +229,7 @@ public final class Promises {
 
     private boolean isCovered(ResourceId resource) {
         var known = kept.get(resource);
-        return known != null && known.isRenewed && applied.hasGraces()
+        return known != null && known.isRenewed
                 && applied.resource(resource).owners().stream()
                         .anyMatch(owner -> owner.node().equals(machine.name()));
     }

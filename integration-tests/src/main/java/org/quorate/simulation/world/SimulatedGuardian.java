@@ -87,7 +87,7 @@ final class SimulatedGuardian {
         closings.forget();
         collectExpired(machine.clock().boot());
         enforce();
-        return new Inheritance.Listed(orders, machine.services().paused());
+        return new Inheritance(orders, machine.services().paused());
     }
 
     /** Clears the guardian's state on a power loss. */

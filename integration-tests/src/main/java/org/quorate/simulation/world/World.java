@@ -86,6 +86,7 @@ public final class World {
         log = new CommittedLog(this, invariants);
         plannedWork = new PlannedWork(this, scenario.calmFrom());
         troubleMaker = new TroubleMaker(this, scenario.calmFrom());
+        plannedWork.turnOnGraces();
     }
 
     /** Adds machines that may become voters later. A separate random stream keeps all else unchanged. */
