@@ -64,7 +64,8 @@ public final class CommandCodec {
                 ofLife("terms-taken", node, incarnation, at).put("basedOn", basedOn)
                         .putUnlessEmpty("unguarded", texts(unguarded)).done();
             case Command.SilenceNoted(var node, var since, var silence, var at) -> fields("silence-noted", at)
-                    .put("node", node.value()).put("since", since).put("silence", Values.nanos(silence))
+                    .put("node", node.value()).put("since", since)
+                    .put("silence", Values.nanos(OwnerJson.stored(silence)))
                     .done();
             case Command.AllowanceAsked(var node, var incarnation, var length, var at) ->
                 ofLife("allowance-asked", node, incarnation, at).put("length", Values.nanos(length)).done();
@@ -208,7 +209,7 @@ public final class CommandCodec {
                     Values.incarnation(in, "incarnation"), in.whole("basedOn"),
                     in.list("unguarded", Values::resource), at);
             case "silence-noted" -> new Command.SilenceNoted(Values.node(in, "node"), in.whole("since"),
-                    Values.nanos(in, "silence"), at);
+                    OwnerJson.silence(in), at);
             case "allowance-asked" -> new Command.AllowanceAsked(Values.node(in, "node"),
                     Values.incarnation(in, "incarnation"), Values.nanos(in, "length"), at);
             case "stalls-reported" -> new Command.StallsReported(Values.node(in, "node"),

@@ -15,7 +15,7 @@ final class EvidenceJson {
         return object()
                 .putUnlessEmpty("formerOwners", list(evidence.formerOwners(),
                         former -> object().put("resource", former.resource().value())
-                                .put("owner", ResourceStatusJson.json(former.owner())).done()))
+                                .put("owner", OwnerJson.json(former.owner())).done()))
                 .putUnlessEmpty("plugs", list(evidence.plugs(), EvidenceJson::json))
                 .putUnlessEmpty("survivals", list(evidence.survivals(), survival -> object()
                         .put("method", survival.method().value()).put("node", survival.node().value())
@@ -32,7 +32,7 @@ final class EvidenceJson {
         return new Evidence(
                 in.list("formerOwners",
                         former -> new Evidence.FormerOwner(Values.resource(former, "resource"),
-                                ResourceStatusJson.owner(former.field("owner")))),
+                                OwnerJson.owner(former.field("owner")))),
                 in.list("plugs", EvidenceJson::plug),
                 in.list("survivals", survival -> new Evidence.Survival(Values.resource(survival, "method"),
                         Values.node(survival, "node"))));

@@ -12,7 +12,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Kind;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.NodeStatus.Traits;
-import org.quorate.state.PossibleOwner;
+import org.quorate.state.Wait;
 import org.quorate.state.WatchdogKind;
 import org.quorate.state.WitnessStanding;
 
@@ -27,7 +27,7 @@ final class NodeStatusJson {
                 .putUnlessEmpty("attributes", texts(status.attributes()))
                 .put("since", status.since().toString())
                 .put("changedAt", status.changedAt())
-                .put("longestHold", Values.nanos(status.longestHold())).done();
+                .put("longestHold", Values.nanos(OwnerJson.stored(status.longestHold()))).done();
     }
 
     static Json.Obj json(Traits traits) {
@@ -50,7 +50,7 @@ final class NodeStatusJson {
         return new NodeStatus(Values.incarnation(in, "incarnation"), in.text("life"),
                 in.field("presence").word(Presence.class), traits(in.field("traits")), in.texts("attributes"),
                 in.field("since").instant(), in.whole("changedAt"),
-                in.has("longestHold") ? Values.nanos(in, "longestHold") : PossibleOwner.FOR_EVER);
+                in.has("longestHold") ? OwnerJson.wait(in, "longestHold") : Wait.endless());
     }
 
     /**

@@ -12,9 +12,7 @@ import org.quorate.model.Role;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Activity;
 import org.quorate.state.Failures;
-import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OpRecord;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
@@ -48,7 +46,7 @@ final class ResourceStatusJson {
         });
         return object().putUnlessEmpty("inactive", texts(inactive)).putUnlessEmpty("unknown", texts(unknown))
                 .putUnlessEmpty("nodes", others.done())
-                .putUnlessEmpty("owners", list(status.owners(), ResourceStatusJson::json))
+                .putUnlessEmpty("owners", list(status.owners(), OwnerJson::json))
                 .putUnlessEmpty("requests", list(status.requests(), ResourceStatusJson::json)).done();
     }
 
@@ -91,23 +89,6 @@ final class ResourceStatusJson {
                 .putUnlessEmpty("others", reloadable.others()).done();
     }
 
-    static Json json(PossibleOwner owner) {
-        var fields = object().put("node", owner.node().value())
-                .put("incarnation", owner.incarnation().value())
-                .put("grantedBy", owner.grantedBy().toString())
-                .putAll(OwnerTermsJson.json(owner.terms()))
-                .put("isolation", EnumWords.word(owner.isolation()));
-        if (owner.grantedAt() != 0) {
-            fields.put("grantedAt", owner.grantedAt());
-        }
-        if (owner.lostAt() != 0) {
-            fields.put("lostAt", owner.lostAt());
-        }
-        owner.promotion().ifPresent(promotion -> fields.put("promotedBy", promotion.by().toString())
-                .put("promotedAt", promotion.at()));
-        return fields.done();
-    }
-
     private static Json json(Request request) {
         return switch (request) {
             case Request.Move(var to, var asked, var until) ->
@@ -136,7 +117,7 @@ final class ResourceStatusJson {
                 nodes.put(new NodeName(name), onNode(at));
             }
         });
-        return new ResourceStatus(nodes, in.list("owners", ResourceStatusJson::owner),
+        return new ResourceStatus(nodes, in.list("owners", OwnerJson::owner),
                 in.list("requests", ResourceStatusJson::request));
     }
 
@@ -184,15 +165,6 @@ final class ResourceStatusJson {
 
     private static Reloadable reloadable(JsonAt in) {
         return new Reloadable(new TreeSet<>(in.list("reloadable", JsonAt::text)), in.text("others", ""));
-    }
-
-    static PossibleOwner owner(JsonAt in) {
-        return new PossibleOwner(Values.node(in, "node"), Values.incarnation(in, "incarnation"),
-                Values.actionId(in.field("grantedBy")), in.whole("grantedAt", 0), OwnerTermsJson.terms(in),
-                in.whole("lostAt", 0),
-                in.has("isolation") ? in.field("isolation").word(Isolation.class) : Isolation.NONE,
-                in.maybe("promotedBy").map(
-                        by -> new PossibleOwner.Promotion(Values.actionId(by), in.whole("promotedAt", 0))));
     }
 
     private static Request request(JsonAt in) {

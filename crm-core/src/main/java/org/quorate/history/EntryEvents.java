@@ -22,10 +22,10 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Progress;
 import org.quorate.state.Refusals;
+import org.quorate.state.Silence;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Warrant;
 import org.quorate.state.WitnessStanding;
-import org.quorate.state.ownership.Graces;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Action;
@@ -76,9 +76,9 @@ public final class EntryEvents {
             case Command.TermsTaken taken -> routine("node " + taken.node() + " has taken its terms"
                     + (taken.unguarded().isEmpty() ? "" : "; only fencing would end " + taken.unguarded()));
             case Command.SilenceNoted(var node, _, var silence, _) ->
-                node(node, silence.equals(Graces.SWITCHED_OFF)
-                        ? "is off, as its fence device reports, so it needs no grace"
-                        : "has not come back within the grace of " + Durations.text(silence));
+                node(node, silence instanceof Silence.Lasted(var length)
+                        ? "has not come back within the grace of " + Durations.text(length)
+                        : "is off, as its fence device reports, so it needs no grace");
             case Command.AllowanceAsked(var node, _, var length, _) -> node(node, length.isZero()
                     ? "can take its resources down within the usual time again"
                     : "needs " + Durations.text(length)

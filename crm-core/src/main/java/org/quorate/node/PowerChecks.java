@@ -7,6 +7,7 @@ import org.quorate.node.LocalState.Phase;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.Silence;
 import org.quorate.state.ownership.Graces;
 
 /** Ends the graces of a lost node early if its fence devices report that it is off. */
@@ -37,7 +38,7 @@ final class PowerChecks {
     static void foundOff(NodeStep step, NodeEffect.AskPower asked) {
         if (step.state.phase() instanceof Phase.In) {
             step.submit(new Command.SilenceNoted(new NodeName(asked.question().target()), asked.since(),
-                    Graces.SWITCHED_OFF, step.now.wall()));
+                    Silence.switchedOff(), step.now.wall()));
         }
     }
 }

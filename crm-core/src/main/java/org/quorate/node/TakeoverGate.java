@@ -45,7 +45,7 @@ final class TakeoverGate {
         if (others.isEmpty()) {
             return true;
         }
-        if (others.stream().anyMatch(owner -> !owner.isLost())
+        if (others.stream().anyMatch(owner -> !owner.isLost() || owner.requiresFencing())
                 || others.size() > TakeoverQuestion.MOST_OWNERS) {
             return false;
         }
@@ -84,9 +84,10 @@ final class TakeoverGate {
 
     private static void ask(NodeStep step, Action action, List<PossibleOwner> others) {
         var ticket = step.ticket();
-        var required = others.stream().mapToLong(PossibleOwner::lostAt).max().orElse(0);
-        var wait = others.stream().map(PossibleOwner::takeoverWait).max(Duration::compareTo)
-                .orElse(Duration.ZERO);
+        long required = others.stream().map(owner -> (PossibleOwner.Standing.Ended) owner.standing())
+                .mapToLong(PossibleOwner.Standing.Ended::at).max().orElseThrow();
+        var wait = others.stream().map(owner -> owner.takeoverWait().limit().orElseThrow())
+                .max(Duration::compareTo).orElseThrow();
         var owners = others.stream()
                 .map(owner -> new Owner(owner.node(), owner.incarnation())).distinct()
                 .toList();

@@ -100,7 +100,7 @@ final class TermsConfirmation {
         return isOfPromotion && hold.guard() == Guard.STOP && !hold.isHeldOver() && mayHaveProcess(step, id)
                 && step.cluster().resource(id).owners().stream()
                         .filter(owner -> owner.is(step.self(), step.mine()))
-                        .map(owner -> owner.promotion().map(PossibleOwner.Promotion::at)
+                        .map(owner -> owner.promotion().map(PossibleOwner.Grant::at)
                                 .orElse(owner.grantedAt()))
                         .anyMatch(claimedAt -> !step.holds().examined().covers(claimedAt));
     }
@@ -166,7 +166,8 @@ final class TermsConfirmation {
     private static Collection<ResourceId> heldOver(NodeStep step, long basedOn) {
         return TermsChanges.unconfirmed(step.cluster(), step.self()).stream()
                 .filter(id -> step.cluster().resource(id).owners().stream().anyMatch(
-                        owner -> owner.is(step.self(), step.mine()) && owner.terms().changedAt() <= basedOn))
+                        owner -> owner.is(step.self(), step.mine())
+                                && !owner.terms().hasChangedAfter(basedOn)))
                 .filter(id -> step.holds().of(id).filter(Hold::isHeldOver).isPresent()).toList();
     }
 

@@ -9,7 +9,6 @@ import org.quorate.membership.MembershipView;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
 import org.quorate.state.ClusterState;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
@@ -35,6 +34,9 @@ public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view
      */
     public record Own(boolean hasJoined, boolean isLeaving, boolean isCurrent) {}
 
+    /** Longer than any wait for a silent peer. */
+    private static final Duration NEVER_HEARD = Duration.ofDays(365);
+
     Timings timings() {
         return Owners.timings(state.configuration());
     }
@@ -42,7 +44,7 @@ public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view
     /** For how long no majority has answered. A sole voter is its own majority, and misses its peer. */
     Duration silence(NodeName self) {
         return Pairs.peerLeftBehind(state, self)
-                .map(peer -> view.heard().getOrDefault(peer, PossibleOwner.FOR_EVER))
+                .map(peer -> view.heard().getOrDefault(peer, NEVER_HEARD))
                 .orElse(view.contactAge());
     }
 }

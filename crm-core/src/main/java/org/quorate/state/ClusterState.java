@@ -6,6 +6,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
@@ -80,6 +81,12 @@ public record ClusterState(Position position, VersionedConfiguration cib,
         var changed = new TreeMap<>(nodes);
         changed.put(name, status);
         return new ClusterState(position, cib, changed, resources, progress, observed, keys, voters);
+    }
+
+    public ClusterState withEachResource(UnaryOperator<ResourceStatus> change) {
+        var changed = new TreeMap<>(resources);
+        changed.replaceAll((_, status) -> change.apply(status));
+        return withResources(changed);
     }
 
     public ClusterState withNodes(SortedMap<NodeName, NodeStatus> changed) {

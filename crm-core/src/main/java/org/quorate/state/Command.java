@@ -119,11 +119,16 @@ public sealed interface Command {
     }
 
     /**
-     * A member has held its lease for that long while the node was away. The graces up to that length end.
+     * A node has been away for long enough, or is off. The graces that this silence covers end.
      *
      * @param since the log index at which the node was lost, or left
      */
-    record SilenceNoted(NodeName node, long since, Duration silence, Instant at) implements Command {}
+    record SilenceNoted(NodeName node, long since, Silence silence, Instant at) implements Command {
+
+        public SilenceNoted(NodeName node, long since, Duration length, Instant at) {
+            this(node, since, new Silence.Lasted(length), at);
+        }
+    }
 
     /** A member's guardian needs that long beyond the isolation budget. Zero gives an allowance back. */
     record AllowanceAsked(NodeName node, Incarnation incarnation, Duration length,

@@ -24,11 +24,10 @@ import org.quorate.membership.Incarnation;
  * @param attributes transient attributes, which end with the incarnation
  * @param changedAt the log index of the last change of presence
  * @param longestHold the longest takeover wait in force since this incarnation joined, because it may not
- *     know yet of a shorter one; {@link PossibleOwner#FOR_EVER} if it may not know that it must release a
- * resource at     all
+ *     know yet of a shorter one; endless if it may not know that it must release a resource at all
  */
 public record NodeStatus(Incarnation incarnation, String life, Presence presence, Traits traits,
-        SortedMap<String, String> attributes, Instant since, long changedAt, Duration longestHold) {
+        SortedMap<String, String> attributes, Instant since, long changedAt, Wait longestHold) {
 
     /** How many transient attributes a node may have. */
     public static final int MOST_ATTRIBUTES = 1000;
@@ -57,10 +56,9 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
                 longestHold);
     }
 
-    public NodeStatus holdingUpTo(Duration hold) {
-        return hold.compareTo(longestHold) <= 0
-                ? this
-                : new NodeStatus(incarnation, life, presence, traits, attributes, since, changedAt, hold);
+    public NodeStatus holdingUpTo(Wait hold) {
+        return new NodeStatus(incarnation, life, presence, traits, attributes, since, changedAt,
+                longestHold.orLonger(hold));
     }
 
     /** The membership state of a node. */
@@ -122,18 +120,6 @@ public record NodeStatus(Incarnation incarnation, String life, Presence presence
     /** The mechanism that ends a node's resources when its daemon cannot act. */
     public enum Isolation {
 
-        NONE, GUARDIAN, WATCHDOG,
-        /**
-         * For an {@link PossibleOwner} only: the target of a live migration that has not run migrate_from
-         * yet. No guardian or watchdog covers the resource, and it can arrive even after a reboot.
-         */
-        ARRIVING,
-        /** For an {@link PossibleOwner} only: a kill would not end this instance, but the watchdog does. */
-        RESET;
-
-        /** Whether an owner with this isolation may not rely on a kill, until it starts the resource anew. */
-        public boolean lacksKill() {
-            return this == NONE || this == RESET;
-        }
+        NONE, GUARDIAN, WATCHDOG
     }
 }

@@ -1,126 +1,159 @@
 package org.quorate.state;
 
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource.Primitive;
+import org.quorate.model.text.EnumWords;
 import org.quorate.rules.KillableAgents;
 import org.quorate.rules.ResourceOptions;
 import org.quorate.state.work.ActionId;
 
 /**
- * A possible owner of an at-most-one resource. It is an incarnation with an adopted start, and without proof
- * that the resource has stopped there.
+ * A possible owner of a resource. It is an incarnation that may have the resource, and of which nothing has
+ * proved the contrary yet. Only {@code ownership.OwnerMachine} changes one.
  *
- * @param grantedBy the action whose adoption made it an owner; for a reattached resource, the probe
- * @param grantedAt the log index of the grant; 0 if unknown
- * @param terms what it does without a lease, and how long a takeover must wait for it
- * @param lostAt the log index of its NodeLost; 0 while it is not lost
- * @param isolation the mechanism that ends the resource when the daemon cannot act, as this incarnation
- *     reported when it joined; a later incarnation may differ
+ * @param grant the claim whose adoption made it an owner; for a resource that was found running, the probe
  * @param promotion for a globally unique clone with one promotion, the last action that may have promoted the
- *     instance or found it promoted; empty once it is proven unpromoted
+ *     instance or found it promoted, unless it is proven unpromoted since
+ * @param terms what it does without a lease, and how long a takeover must wait for it
  */
-public record PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
-        OwnerTerms terms, long lostAt, NodeStatus.Isolation isolation, Optional<Promotion> promotion) {
+public record PossibleOwner(NodeName node, Incarnation incarnation, Standing standing, Grant grant,
+        Optional<Grant> promotion, Instance instance, OwnerTerms terms) {
 
-    /**
-     * A possible promotion, recorded in addition to the grant of the start.
-     *
-     * @param at the log index at which the action was adopted or reported
-     */
-    public record Promotion(ActionId by, long at) {}
+    /** An action, and the log index at which it was adopted or reported. */
+    public record Grant(ActionId by, long at) {
 
-    /** Stands for an endless wait: a hundred years. */
-    public static final Duration FOR_EVER = Duration.ofDays(36_500);
-
-    /** An owner without a grace, and without a separate promotion: its grant is its only claim. */
-    public PossibleOwner(NodeName node, Incarnation incarnation, ActionId grantedBy, long grantedAt,
-            Duration takeoverWait, long lostAt, NodeStatus.Isolation isolation) {
-        this(node, incarnation, grantedBy, grantedAt, OwnerTerms.waiting(takeoverWait), lostAt, isolation,
-                Optional.empty());
+        public boolean isAfter(ActionId action) {
+            return by.compareTo(action) > 0;
+        }
     }
 
-    /** How long after its last lease it may have the resource; {@link #FOR_EVER} if it may keep it. */
-    public Duration takeoverWait() {
+    /** How the owner stands with the cluster. */
+    public sealed interface Standing {
+
+        Standing MEMBER = new Member();
+        Standing REVOKED = new Revoked();
+
+        /** Its incarnation is a member, and may keep the resource. */
+        record Member() implements Standing {}
+
+        /** Its incarnation is a member, and has inherited an instance that was forfeited and must stop. */
+        record Revoked() implements Standing {}
+
+        /** Its incarnation has ended at that log index. The node's next one may get the resource back. */
+        record Lost(long at, Silence silence) implements Ended {}
+
+        /** It is lost, and a claim elsewhere or its fencing was adopted. It never gets this instance back. */
+        record Forfeited(long at, Silence silence) implements Ended {}
+
+        /** The standings of an incarnation that was declared lost, has left, or has a successor. */
+        sealed interface Ended extends Standing {
+
+            long at();
+
+            Silence silence();
+        }
+    }
+
+    /** Where the service is, and so what can end it. */
+    public sealed interface Instance {
+
+        Instance ARRIVING = new Arriving();
+
+        /**
+         * A live migration may bring it, and no agent has seen it on the node yet. No guardian or watchdog
+         * covers it, and it can arrive even after a reboot.
+         */
+        record Arriving() implements Instance {}
+
+        /** The node starts it, or has found it. */
+        record Present(Protection protection) implements Instance {}
+    }
+
+    /** What ends an instance when its daemon cannot act. It is this incarnation's, and not a later one's. */
+    public enum Protection {
+
+        NONE, GUARDIAN, WATCHDOG,
+        /** A kill would not end this instance, but the watchdog's reset does. */
+        RESET;
+
+        public static Protection of(NodeStatus.Isolation isolation) {
+            return switch (isolation) {
+                case NONE -> NONE;
+                case GUARDIAN -> GUARDIAN;
+                case WATCHDOG -> WATCHDOG;
+            };
+        }
+    }
+
+    /** A member that has just become an owner. */
+    public static PossibleOwner of(NodeName node, Incarnation incarnation, Grant grant, Instance instance,
+            OwnerTerms terms) {
+        return new PossibleOwner(node, incarnation, Standing.MEMBER, grant, Optional.empty(), instance,
+                terms);
+    }
+
+    public ActionId grantedBy() {
+        return grant.by();
+    }
+
+    public long grantedAt() {
+        return grant.at();
+    }
+
+    public Wait takeoverWait() {
         return terms.takeoverWait();
     }
 
-    /** Whether a live migration may have brought the resource, and no agent has seen it there yet. */
+    /** Whether its start or promotion was granted after that action. */
+    public boolean isGrantedAfter(ActionId action) {
+        return grant.isAfter(action) || promotion.filter(later -> later.isAfter(action)).isPresent();
+    }
+
     public boolean isArriving() {
-        return isolation == NodeStatus.Isolation.ARRIVING;
+        return instance instanceof Instance.Arriving;
+    }
+
+    public boolean isProtectedBy(Protection protection) {
+        return instance.equals(new Instance.Present(protection));
+    }
+
+    /** The word for its protection in snapshots and in reasons. */
+    public String isolationWord() {
+        return instance instanceof Instance.Present(var protection) ? EnumWords.word(protection) : "arriving";
     }
 
     /** Whether a takeover needs fencing, because no wait is long enough. */
     public boolean requiresFencing() {
-        return terms.isEndless();
+        return takeoverWait().isEndless();
     }
 
-    /**
-     * Whether its node has ended the resource by itself when the takeover wait is over. The isolation of the
-     * owning incarnation counts, not that of a later one.
-     */
+    /** Whether its node has ended the resource by itself when the takeover wait is over. */
     public boolean endsByItself(Primitive resource, ResourceOptions options) {
-        return !requiresFencing() && switch (isolation) {
-            case WATCHDOG, RESET -> true;
-            case GUARDIAN -> KillableAgents.isKillable(resource, options);
-            case NONE, ARRIVING -> false;
-        };
+        return !requiresFencing() && instance instanceof Instance.Present(var protection)
+                && switch (protection) {
+                    case WATCHDOG, RESET -> true;
+                    case GUARDIAN -> KillableAgents.isKillable(resource, options);
+                    case NONE -> false;
+                };
     }
 
     public boolean isLost() {
-        return lostAt > 0;
+        return standing instanceof Standing.Ended;
+    }
+
+    public boolean isForfeited() {
+        return standing instanceof Standing.Forfeited || standing instanceof Standing.Revoked;
+    }
+
+    /** Whether it was lost, and its node has been away for that grace. */
+    public boolean isPast(Duration grace) {
+        return (standing instanceof Standing.Ended ended ? ended.silence() : Silence.justBegun()).ends(grace);
     }
 
     public boolean is(NodeName someNode, Incarnation someIncarnation) {
         return node.equals(someNode) && incarnation.equals(someIncarnation);
-    }
-
-    /**
-     * Merges two grants to the same incarnation. The later one wins. For the same action, the first is kept.
-     */
-    public PossibleOwner laterGrant(PossibleOwner other) {
-        var later = other.grantedBy.compareTo(grantedBy) > 0 ? other : this;
-        return later.with(Stream.concat(promotion.stream(), other.promotion.stream())
-                .max(Comparator.comparing(Promotion::by)));
-    }
-
-    /** Whether this owner's start or promotion was granted after the given action. */
-    public boolean isGrantedAfter(ActionId action) {
-        return grantedBy.compareTo(action) > 0
-                || promotion.filter(promoted -> promoted.by().compareTo(action) > 0).isPresent();
-    }
-
-    /** Clears a promotion that is older than the action, which has shown the instance unpromoted. */
-    public PossibleOwner demotedBy(ActionId action) {
-        return with(promotion.filter(promoted -> promoted.by().compareTo(action) > 0));
-    }
-
-    public PossibleOwner with(Optional<Promotion> changed) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, isolation,
-                changed);
-    }
-
-    /** A copy with that takeover wait, limited to {@link #FOR_EVER}. */
-    public PossibleOwner waiting(Duration wanted) {
-        return on(terms.withWait(wanted));
-    }
-
-    public PossibleOwner on(OwnerTerms changed) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, changed, lostAt, isolation,
-                promotion);
-    }
-
-    public PossibleOwner isolatedBy(NodeStatus.Isolation other) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, lostAt, other,
-                promotion);
-    }
-
-    public PossibleOwner lost(long index) {
-        return new PossibleOwner(node, incarnation, grantedBy, grantedAt, terms, index, isolation,
-                promotion);
     }
 }

@@ -29,7 +29,7 @@ public final class Refusals {
                 && operations.values().stream().allMatch(record -> CODES.contains(code(record))));
     }
 
-    /** The probe that could not check a resource which counts as stopped. It is kept only with graces. */
+    /** The probe that could not check a resource which counts as stopped.  */
     public static Optional<OpRecord> ofProbe(ResourceOnNode known) {
         return known.activity() instanceof Activity.Inactive
                 ? Optional.ofNullable(known.operations().get(PROBE))
@@ -51,7 +51,7 @@ public final class Refusals {
                                 && startedNothing(known)))
                 && status.owners().stream().filter(owner -> owner.node().equals(run.node()))
                         .allMatch(owner -> owner.incarnation().equals(run.incarnation())
-                                && owner.isolation() != NodeStatus.Isolation.ARRIVING);
+                                && !owner.isArriving());
     }
 
     /** Whether the last start said "not installed", and nothing has found the resource running. */

@@ -7,7 +7,6 @@ import java.time.Duration;
  *
  * @param grace how long it leaves the resource alone
  * @param stopTime how much longer than the isolation budget a stop may then take
- * @param takeoverWait how long after its last lease the resource has certainly ended;
- *     {@link PossibleOwner#FOR_EVER} if only fencing makes that certain
+ * @param takeoverWait how long after its last lease the resource has certainly ended
  */
-public record Terms(Guard guard, Duration grace, Duration stopTime, Duration takeoverWait) {}
+public record Terms(Guard guard, Duration grace, Duration stopTime, Wait takeoverWait) {}

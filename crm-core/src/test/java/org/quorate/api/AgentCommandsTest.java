@@ -20,8 +20,10 @@ import org.quorate.model.ResourceId;
 import org.quorate.state.Command;
 import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
+import org.quorate.state.Wait;
 import org.quorate.state.apply.Apply;
 import org.quorate.state.work.ActionId;
 
@@ -160,8 +162,10 @@ class AgentCommandsTest {
                 + " value=\"fence\"/></meta_attributes></primitive>'");
         shell.control.change(state -> state.with(new ResourceId("db"), state.resource(new ResourceId("db"))
                 .withOwners(
-                        List.of(new PossibleOwner(FakeControl.N2, new Incarnation(1), new ActionId(1, 1), 1,
-                                Duration.ofSeconds(7), 0, isolation)))));
+                        List.of(PossibleOwner.of(FakeControl.N2, new Incarnation(1),
+                                new PossibleOwner.Grant(new ActionId(1, 1), 1),
+                                new PossibleOwner.Instance.Present(PossibleOwner.Protection.of(isolation)),
+                                OwnerTerms.waiting(Wait.of(Duration.ofSeconds(7))))))));
         apply(new Command.NodeLost(FakeControl.N2, new Incarnation(1), "silent", Instant.EPOCH));
     }
 

@@ -44,11 +44,13 @@ import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.RuleChange;
 import org.quorate.state.SameParameters;
+import org.quorate.state.Silence;
 import org.quorate.state.Terms;
 import org.quorate.state.VersionedConfiguration;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 import org.quorate.state.Voters;
+import org.quorate.state.Wait;
 import org.quorate.state.Warrant;
 import org.quorate.state.WatchdogKind;
 import org.quorate.state.WitnessStanding;
@@ -135,7 +137,7 @@ final class RandomValues {
                                             duration(), duration(), duration())),
                                     duration(), true, text()),
                             instant()),
-                    new Command.SilenceNoted(node(), number(), duration(), instant())});
+                    new Command.SilenceNoted(node(), number(), silence(), instant())});
             case 3 -> new Command.NodeLeaving(node(), incarnation(), instant());
             case 4 -> new Command.NodeLeft(node(), incarnation(), instant());
             case 5 -> new Command.AdoptTransition(transition(), instant());
@@ -166,12 +168,39 @@ final class RandomValues {
         };
     }
 
+    private Wait takeoverWait() {
+        return random.nextInt(4) == 0 ? Wait.endless() : Wait.of(duration());
+    }
+
+    private Silence silence() {
+        return random.nextInt(4) == 0 ? Silence.switchedOff() : new Silence.Lasted(duration());
+    }
+
     private OwnerTerms terms() {
-        var newest = Optional.of(new Terms(one(Guard.values()), duration(), duration(), duration()));
+        var terms = new Terms(one(Guard.values()), duration(), duration(), takeoverWait());
         return random.nextBoolean()
-                ? OwnerTerms.waiting(duration())
-                : new OwnerTerms(duration(), duration(), random.nextBoolean(),
-                        newest.filter(_ -> random.nextBoolean()), number(), duration(), random.nextBoolean());
+                ? OwnerTerms.waiting(takeoverWait())
+                : new OwnerTerms(takeoverWait(), duration(), random.nextBoolean(),
+                        one(new OwnerTerms.Agreement[]{new OwnerTerms.Agreement.None(),
+                                new OwnerTerms.Agreement.Inherited(number() + 1),
+                                new OwnerTerms.Agreement.Offered(terms, number() + 1),
+                                new OwnerTerms.Agreement.Confirmed(terms)}));
+    }
+
+    private PossibleOwner owner() {
+        var standing = one(new PossibleOwner.Standing[]{PossibleOwner.Standing.MEMBER,
+                PossibleOwner.Standing.REVOKED, new PossibleOwner.Standing.Lost(number() + 1, silence()),
+                new PossibleOwner.Standing.Forfeited(number() + 1, silence())});
+        return new PossibleOwner(node(), incarnation(), standing, grant(),
+                Optional.of(grant()).filter(_ -> random.nextBoolean()),
+                random.nextInt(4) == 0
+                        ? PossibleOwner.Instance.ARRIVING
+                        : new PossibleOwner.Instance.Present(one(PossibleOwner.Protection.values())),
+                terms());
+    }
+
+    private PossibleOwner.Grant grant() {
+        return new PossibleOwner.Grant(actionId(), random.nextInt(3));
     }
 
     private Command.ActionResult result() {
@@ -213,7 +242,7 @@ final class RandomValues {
     private NodeStatus nodeStatus() {
         return new NodeStatus(incarnation(), text(), one(NodeStatus.Presence.values()), traits(), texts(),
                 instant(),
-                number(), duration());
+                number(), takeoverWait());
     }
 
     private NodeStatus.Traits traits() {
@@ -223,11 +252,7 @@ final class RandomValues {
 
     private ResourceStatus resourceStatus() {
         return new ResourceStatus(map(this::node, this::onNode),
-                some(() -> new PossibleOwner(node(), incarnation(), actionId(), random.nextInt(3), terms(),
-                        random.nextInt(3), one(NodeStatus.Isolation.values()),
-                        random.nextBoolean()
-                                ? Optional.empty()
-                                : Optional.of(new PossibleOwner.Promotion(actionId(), random.nextInt(3))))),
+                some(this::owner),
                 some(() -> random.nextBoolean()
                         ? new Request.Move(node(), number(), instant())
                         : random.nextBoolean()

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,7 +39,9 @@ import org.quorate.state.Reloadable;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.Silence;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.Wait;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.TermsRule;
@@ -52,7 +55,7 @@ import org.quorate.state.work.Work;
 final class CaseReader {
 
     static final Instant NOON = Instant.parse("2030-06-01T12:00:00Z");
-    private static final Duration WAIT = Duration.ofSeconds(3);
+    private static final Wait WAIT = Wait.of(Duration.ofSeconds(3));
 
     private final ConfigurationLines configuration = new ConfigurationLines();
     private final TreeMap<NodeName, NodeStatus> nodes = new TreeMap<>();
@@ -115,11 +118,14 @@ final class CaseReader {
             return;
         }
         var incarnation = new Incarnation(Long.parseLong(options.getOrDefault("incarnation", "1")));
-        var isolation = Isolation.valueOf(options.getOrDefault("isolation", "guardian").toUpperCase(
-                java.util.Locale.ROOT));
+        var isolation = isolation(options.getOrDefault("isolation", "guardian"));
         nodes.put(name, new NodeStatus(incarnation, "life-" + name + "-" + incarnation, presence,
                 new Traits(kind, isolation, FeatureLevel.NEWEST), transients, NOON.minusSeconds(3600), 1,
                 WAIT));
+    }
+
+    private static Isolation isolation(String word) {
+        return Isolation.valueOf(word.toUpperCase(Locale.ROOT));
     }
 
     static Map<String, String> options(String[] words, int from) {
@@ -163,8 +169,9 @@ final class CaseReader {
         resources.replaceAll((id, status) -> status.withOwners(status.owners().stream().map(owner -> {
             var terms = new TermsRule(asAtTheGrant(state, owner), NOON).of(id, owner.node(),
                     Optional.empty());
-            return owner.on(OwnerTerms.agreed(terms, !Claims.isExclusive(state, id))
-                    .withSilence(owner.isLost() ? Duration.ofMinutes(10) : Duration.ZERO));
+            return new PossibleOwner(owner.node(), owner.incarnation(), owner.standing(), owner.grant(),
+                    owner.promotion(), owner.instance(),
+                    OwnerTerms.agreed(terms, !Claims.isExclusive(state, id)));
         }).toList()));
         return state.withResources(resources);
     }
@@ -173,7 +180,7 @@ final class CaseReader {
         var members = new TreeMap<>(state.nodes());
         members.replaceAll((name, node) -> new NodeStatus(node.incarnation(), node.life(), Presence.MEMBER,
                 name.equals(owner.node()) && !owner.isArriving()
-                        ? new Traits(Kind.NODE, owner.isolation(), FeatureLevel.NEWEST)
+                        ? new Traits(Kind.NODE, isolation(owner.isolationWord()), FeatureLevel.NEWEST)
                         : node.traits(),
                 node.attributes(), node.since(), node.changedAt(), node.longestHold()));
         return state.withNodes(members);
@@ -219,14 +226,18 @@ final class CaseReader {
             throw new IllegalArgumentException("no node " + node);
         }
         var incarnation = options.getOrDefault("incarnation", "");
-        var told = options.get("isolation");
-        var isolation = told == null
-                ? known.traits().isolation()
-                : Isolation.valueOf(told.toUpperCase(java.util.Locale.ROOT));
+        var told = options.getOrDefault("isolation", known.traits().isolation().name());
+        var instance = told.equals("arriving")
+                ? PossibleOwner.Instance.ARRIVING
+                : new PossibleOwner.Instance.Present(PossibleOwner.Protection.of(isolation(told)));
         var of = incarnation.isEmpty() ? known.incarnation() : new Incarnation(Long.parseLong(incarnation));
-        var lostAt = known.isMember() && of.equals(known.incarnation()) ? 0 : 50;
+        var standing = known.isMember() && of.equals(known.incarnation())
+                ? PossibleOwner.Standing.MEMBER
+                : new PossibleOwner.Standing.Lost(50, new Silence.Lasted(Duration.ofMinutes(10)));
         var owners = new ArrayList<>(status.owners());
-        owners.add(new PossibleOwner(node, of, by, 0, WAIT, lostAt, isolation));
+        owners.add(new PossibleOwner(node, of, standing, new PossibleOwner.Grant(by, 0), Optional.empty(),
+                instance,
+                OwnerTerms.waiting(WAIT)));
         resources.put(resource, status.withOwners(owners));
     }
 

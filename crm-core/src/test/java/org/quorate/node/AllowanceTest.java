@@ -27,7 +27,7 @@ class AllowanceTest {
     }
 
     private Duration takeoverWait() {
-        return node.story.resource("db").owners().getFirst().takeoverWait();
+        return node.story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow();
     }
 
     @Test

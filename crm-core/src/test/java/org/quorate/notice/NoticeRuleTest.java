@@ -67,7 +67,7 @@ class NoticeRuleTest {
     }
 
     private Duration waitForDb() {
-        return cluster.state().resource(DB).owners().getFirst().takeoverWait();
+        return cluster.state().resource(DB).owners().getFirst().takeoverWait().limit().orElseThrow();
     }
 
     private boolean serves(NodeName node) {

@@ -55,17 +55,16 @@ class MigrationTest {
     void onlyFencingClearsTheTargetBeforeMigrateFrom() {
         migrate();
         story.ended(1, 0);
-        assertThat(isolationOfTheTarget()).isEqualTo(Isolation.ARRIVING);
+        assertThat(isolationOfTheTarget()).isEqualTo("arriving");
 
         story.ended(2, 0);
 
-        assertThat(isolationOfTheTarget()).isEqualTo(story.node("n2").traits().isolation())
-                .isNotEqualTo(Isolation.ARRIVING);
+        assertThat(isolationOfTheTarget()).isEqualTo("guardian");
     }
 
-    private Isolation isolationOfTheTarget() {
+    private String isolationOfTheTarget() {
         return story.resource("db").owners().stream().filter(owner -> owner.node().equals(n("n2")))
-                .findFirst().orElseThrow().isolation();
+                .findFirst().orElseThrow().isolationWord();
     }
 
     @Test
@@ -132,12 +131,12 @@ class MigrationTest {
 
         first.adopt(fresh(Story.stop("n1", 1, "db")), fresh(Story.start("n2", 1, "db"), 1));
         first.ended(1, 0);
-        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolation)
-                .containsExactly(Isolation.ARRIVING);
+        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolationWord)
+                .containsExactly("arriving");
 
         first.ended(2, 0);
-        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolation)
-                .containsExactly(Isolation.GUARDIAN);
+        assertThat(first.state().resource(Story.r("db")).owners()).extracting(PossibleOwner::isolationWord)
+                .containsExactly("guardian");
     }
 
     private static NodeStatus.Traits booted(String boot) {

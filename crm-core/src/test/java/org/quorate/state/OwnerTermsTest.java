@@ -72,7 +72,7 @@ class OwnerTermsTest {
         story.ended(1, 0);
         story.ended(2, 0);
 
-        assertThat(owner(story).takeoverWait()).isEqualTo(USUAL);
+        assertThat(owner(story).takeoverWait().limit().orElseThrow()).isEqualTo(USUAL);
     }
 
     @Test
@@ -111,7 +111,7 @@ class OwnerTermsTest {
 
         story.ended(1, 0);
 
-        assertThat(owner(story).takeoverWait()).isEqualTo(Duration.ofMillis(2060));
+        assertThat(owner(story).takeoverWait().limit().orElseThrow()).isEqualTo(Duration.ofMillis(2060));
     }
 
     @Test
@@ -136,7 +136,7 @@ class OwnerTermsTest {
         story.adopt(fresh(probe("n1", 1, "db")));
         story.ended(1, 0);
 
-        assertThat(owner(story).takeoverWait()).isEqualTo(USUAL);
+        assertThat(owner(story).takeoverWait().limit().orElseThrow()).isEqualTo(USUAL);
     }
 
     /** The node leaves before its probes, so it does not know what the previous incarnation left running. */
@@ -163,7 +163,7 @@ class OwnerTermsTest {
         story.adopt(fresh(probe("n1", 2, "db")));
         story.ended(1, 0);
 
-        assertThat(owner(story).takeoverWait()).isEqualTo(USUAL);
+        assertThat(owner(story).takeoverWait().limit().orElseThrow()).isEqualTo(USUAL);
     }
 
     @Test
@@ -173,7 +173,8 @@ class OwnerTermsTest {
 
         set(story, "failure-detection", "10s");
 
-        assertThat(owner(story).takeoverWait()).isGreaterThanOrEqualTo(Duration.ofMillis(10_300 + 61_800));
+        assertThat(owner(story).takeoverWait().limit().orElseThrow())
+                .isGreaterThanOrEqualTo(Duration.ofMillis(10_300 + 61_800));
     }
 
     @Test
@@ -225,7 +226,7 @@ class OwnerTermsTest {
         assertThat(story.apply(story.edit(property("failure-detection", "3999ms"))).toString())
                 .contains("Refused", "failure-detection", "must be no lower than 4000 ms");
         set(story, "failure-detection", "4s");
-        assertThat(owner(story).takeoverWait()).isEqualTo(Duration.ofMillis(10_300));
+        assertThat(owner(story).takeoverWait().limit().orElseThrow()).isEqualTo(Duration.ofMillis(10_300));
     }
 
     @Test

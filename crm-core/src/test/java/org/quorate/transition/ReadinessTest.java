@@ -18,6 +18,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Progress;
 import org.quorate.state.Progress.Ending;
+import org.quorate.state.Wait;
 import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
@@ -119,7 +120,7 @@ class ReadinessTest {
                 new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.GUARDIAN,
                         FeatureLevel.NEWEST),
                 new TreeMap<>(),
-                Instant.EPOCH, 1, Duration.ZERO);
+                Instant.EPOCH, 1, Wait.endless());
     }
 
     private static ClusterState state(Action... actions) {

@@ -134,7 +134,8 @@ final class ScenarioRunner {
             // No rule can tell a reboot from a copy whose original is cut off. So a start waits for the old
             // boot's terms, which a planned restart or a shutdown has made longer than any run.
             for (var former : world.log().newest().evidence().formerOwners()) {
-                end = Math.max(end, calm + former.owner().takeoverWait().toNanos() + rest);
+                end = Math.max(end,
+                        calm + former.owner().takeoverWait().limit().orElseThrow().toNanos() + rest);
             }
         }
         playUntil(world, end);

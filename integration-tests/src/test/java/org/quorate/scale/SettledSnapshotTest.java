@@ -23,11 +23,13 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Observations;
 import org.quorate.state.OpRecord;
+import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.VersionedConfiguration;
+import org.quorate.state.Wait;
 import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.work.ActionId;
 
@@ -79,7 +81,7 @@ class SettledSnapshotTest {
         return new NodeStatus(new Incarnation(number), "life-of-" + number, NodeStatus.Presence.MEMBER,
                 new NodeStatus.Traits(NodeStatus.Kind.NODE, NodeStatus.Isolation.WATCHDOG,
                         FeatureLevel.NEWEST),
-                new TreeMap<>(), ScaleCib.NOW, number, TAKEOVER_WAIT);
+                new TreeMap<>(), ScaleCib.NOW, number, Wait.of(TAKEOVER_WAIT));
     }
 
     private ResourceStatus status(Resource.Primitive primitive, SortedMap<NodeName, NodeStatus> nodes,
@@ -90,9 +92,10 @@ class SettledSnapshotTest {
             var role = running.get(name.value());
             known.put(name, role == null ? inactive() : active(primitive, role));
             if (role != null) {
-                owners.add(new PossibleOwner(name, node.incarnation(), new ActionId(1, actions), 7,
-                        TAKEOVER_WAIT, 0,
-                        NodeStatus.Isolation.WATCHDOG));
+                owners.add(PossibleOwner.of(name, node.incarnation(),
+                        new PossibleOwner.Grant(new ActionId(1, actions), 7),
+                        new PossibleOwner.Instance.Present(PossibleOwner.Protection.WATCHDOG),
+                        OwnerTerms.waiting(Wait.of(TAKEOVER_WAIT))));
             }
         });
         return new ResourceStatus(known, owners, List.of());

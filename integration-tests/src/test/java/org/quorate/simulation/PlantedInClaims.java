@@ -222,8 +222,8 @@ final class PlantedInClaims {
         }
 
         private static PossibleOwner unpromoted(PossibleOwner owner) {
-            return new PossibleOwner(owner.node(), owner.incarnation(), owner.grantedBy(), owner.grantedAt(),
-                    owner.takeoverWait(), owner.lostAt(), owner.isolation());
+            return new PossibleOwner(owner.node(), owner.incarnation(), owner.standing(), owner.grant(),
+                    Optional.empty(), owner.instance(), owner.terms());
         }
     }
 

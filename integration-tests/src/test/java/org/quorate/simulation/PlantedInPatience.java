@@ -21,7 +21,8 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
-import org.quorate.state.OwnerTerms;
+import org.quorate.state.PossibleOwner;
+import org.quorate.state.Silence;
 import org.quorate.state.Terms;
 
 /** Planted bugs that harm a healthy service, and give it no second owner. Each comment describes the bug. */
@@ -74,15 +75,12 @@ final class PlantedInPatience {
 
         @Override
         public Applied apply(ClusterState before, long index, Command command) {
-            return changed(super.apply(before, index, command), owner -> {
-                var old = owner.terms();
-                return PlantedInTerms.on(owner,
-                        new OwnerTerms(old.takeoverWait(), old.grace(), old.wasUnbound(),
-                                old.newest(), old.changedAt(),
-                                owner.isLost() ? Duration.ofHours(1) : old.silence(),
-                                old.isForfeited()),
-                        owner.lostAt());
-            });
+            return changed(super.apply(before, index, command),
+                    owner -> PlantedInTerms.on(owner, owner.terms(),
+                            owner.standing() instanceof PossibleOwner.Standing.Lost(var at, _)
+                                    ? new PossibleOwner.Standing.Lost(at,
+                                            new Silence.Lasted(Duration.ofHours(1)))
+                                    : owner.standing()));
         }
     }
 

@@ -29,7 +29,9 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.Silence;
 import org.quorate.state.Terms;
+import org.quorate.state.Wait;
 import org.quorate.state.work.ActionId;
 
 /** Planted bugs in the rules for terms and pauses (docs/design/leases.md). Each comment describes the bug. */
@@ -47,17 +49,24 @@ final class PlantedInTerms {
         return new Applied(changed(applied.state(), change), applied.outcome(), applied.weight());
     }
 
-    static PossibleOwner on(PossibleOwner owner, OwnerTerms terms, long lostAt) {
-        return new PossibleOwner(owner.node(), owner.incarnation(), owner.grantedBy(), owner.grantedAt(),
-                terms,
-                lostAt, owner.isolation(), owner.promotion());
+    static PossibleOwner on(PossibleOwner owner, OwnerTerms terms, PossibleOwner.Standing standing) {
+        return new PossibleOwner(owner.node(), owner.incarnation(), standing, owner.grant(),
+                owner.promotion(),
+                owner.instance(), terms);
     }
 
     /** Changes the terms that an owner obeys, and leaves the others' side as it is. */
     static PossibleOwner obeying(PossibleOwner owner, UnaryOperator<Terms> change) {
         var old = owner.terms();
-        return on(owner, new OwnerTerms(old.takeoverWait(), old.grace(), old.wasUnbound(),
-                old.newest().map(change), old.changedAt(), old.silence(), old.isForfeited()), owner.lostAt());
+        var agreement = switch (old.agreement()) {
+            case OwnerTerms.Agreement.Offered(var terms, var at) ->
+                new OwnerTerms.Agreement.Offered(change.apply(terms), at);
+            case OwnerTerms.Agreement.Confirmed(var terms) ->
+                new OwnerTerms.Agreement.Confirmed(change.apply(terms));
+            default -> old.agreement();
+        };
+        return on(owner, new OwnerTerms(old.takeoverWait(), old.grace(), old.wasUnbound(), agreement),
+                owner.standing());
     }
 
     static GuardOrders changed(GuardOrders orders, UnaryOperator<Hold> change) {
@@ -91,7 +100,7 @@ final class PlantedInTerms {
             return changed(state.with(by.name(),
                     known.withPresence(NodeStatus.Presence.MEMBER, known.since(), known.changedAt())),
                     owner -> owner.node().equals(by.name())
-                            ? obeying(on(owner, owner.terms(), 0),
+                            ? obeying(on(owner, owner.terms(), PossibleOwner.Standing.MEMBER),
                                     old -> new Terms(old.guard(), grace, old.stopTime(), old.takeoverWait()))
                             : owner);
         }
@@ -104,8 +113,7 @@ final class PlantedInTerms {
         public Applied apply(ClusterState before, long index, Command command) {
             return changed(super.apply(before, index, command), owner -> owner.terms().newest()
                     .filter(_ -> command instanceof Command.EditConfiguration && !owner.isLost())
-                    .map(terms -> on(owner, new OwnerTerms(terms.takeoverWait(), terms.grace(), false,
-                            Optional.of(terms), 0, Duration.ZERO, false), 0))
+                    .map(terms -> on(owner, OwnerTerms.agreed(terms, false), PossibleOwner.Standing.MEMBER))
                     .orElse(owner));
         }
     }
@@ -153,11 +161,10 @@ final class PlantedInTerms {
         public Applied apply(ClusterState before, long index, Command command) {
             var applied = super.apply(before, index, command);
             var longest = before.resource(SimulatedCib.DB).owners().stream().map(PossibleOwner::takeoverWait)
-                    .max(Duration::compareTo);
+                    .reduce(Wait::orLonger);
             return command instanceof Command.TermsTaken && longest.isPresent()
                     ? changed(applied,
-                            owner -> on(owner, new OwnerTerms(longest.get(), owner.terms().grace(), false,
-                                    owner.terms().newest(), 0, Duration.ZERO, false), owner.lostAt()))
+                            owner -> on(owner, owner.terms().withWait(longest.get()), owner.standing()))
                     : applied;
         }
     }
@@ -214,8 +221,10 @@ final class PlantedInTerms {
             var applied = super.apply(before, index, command);
             return command instanceof Command.NodeJoined joined
                     ? changed(applied, owner -> owner.node().equals(joined.node())
-                            ? new PossibleOwner(owner.node(), joined.incarnation(), owner.grantedBy(), index,
-                                    owner.terms(), 0, owner.isolation(), owner.promotion())
+                            ? new PossibleOwner(owner.node(), joined.incarnation(),
+                                    PossibleOwner.Standing.MEMBER,
+                                    new PossibleOwner.Grant(owner.grantedBy(), index), owner.promotion(),
+                                    owner.instance(), owner.terms())
                             : owner)
                     : applied;
         }
@@ -234,13 +243,13 @@ final class PlantedInTerms {
                 return applied;
             }
             var known = lost.get().getValue();
-            var wait = Timings.DEFAULT.takeoverWait();
-            var terms = new OwnerTerms(wait, Duration.ZERO, false,
-                    Optional.of(new Terms(Guard.PAUSE, Duration.ZERO, Duration.ZERO, wait)), 0, Duration.ZERO,
-                    false);
-            var owner = new PossibleOwner(lost.get().getKey(), known.incarnation(), new ActionId(1, 1), 1,
-                    terms,
-                    known.changedAt(), NodeStatus.Isolation.GUARDIAN, Optional.empty());
+            var terms = new Terms(Guard.PAUSE, Duration.ZERO, Duration.ZERO,
+                    Wait.of(Timings.DEFAULT.takeoverWait()));
+            var owner = new PossibleOwner(lost.get().getKey(), known.incarnation(),
+                    new PossibleOwner.Standing.Lost(known.changedAt(), Silence.justBegun()),
+                    new PossibleOwner.Grant(new ActionId(1, 1), 1), Optional.empty(),
+                    new PossibleOwner.Instance.Present(PossibleOwner.Protection.GUARDIAN),
+                    OwnerTerms.agreed(terms, false));
             return new Applied(applied.state().with(SimulatedCib.DB, status.withOwners(List.of(owner))),
                     applied.outcome(), applied.weight());
         }

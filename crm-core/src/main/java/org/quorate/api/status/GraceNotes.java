@@ -43,8 +43,8 @@ final class GraceNotes {
     }
 
     private static boolean needsFencing(PossibleOwner owner) {
-        return owner.isolation() == Isolation.NONE
-                || (owner.isolation() == Isolation.RESET && owner.requiresFencing());
+        return owner.isProtectedBy(PossibleOwner.Protection.NONE)
+                || (owner.isProtectedBy(PossibleOwner.Protection.RESET) && owner.requiresFencing());
     }
 
     /** The node tells the reason a moment after the fact. */

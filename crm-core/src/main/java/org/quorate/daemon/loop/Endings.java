@@ -17,7 +17,7 @@ import org.quorate.rules.EffectiveAttributes;
 import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
-import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.PossibleOwner;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +58,7 @@ public final class Endings {
     private boolean endsByKilling(String resource) {
         var id = new ResourceId(resource);
         return !executor.escapes().has(resource) && isKillable(id).orElse(false) && state.get().resource(id)
-                .owners().stream().noneMatch(owner -> owner.isolation() == Isolation.RESET);
+                .owners().stream().noneMatch(owner -> owner.isProtectedBy(PossibleOwner.Protection.RESET));
     }
 
     /** What the configuration says; empty if it no longer has the resource. */

@@ -2,7 +2,6 @@ package org.quorate.decision.fencing;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.quorate.decision.situation.Availability;
@@ -155,7 +154,7 @@ public sealed interface Takeover {
                 if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.requiresFencing())) {
                     answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
                             "resource", resource.id().value(), "why", why.words(), "isolation",
-                            owner.isolation().name().toLowerCase(Locale.ROOT)));
+                            owner.isolationWord()));
                 }
             }
         }

@@ -124,7 +124,7 @@ public final class VirtualWatchdogs {
 
     private static boolean reliesOnReset(PossibleOwner owner) {
         return owner.terms().newest().map(terms -> terms.guard() == Guard.WATCHDOG)
-                .orElse(owner.isolation() == Isolation.WATCHDOG);
+                .orElse(owner.isProtectedBy(PossibleOwner.Protection.WATCHDOG));
     }
 
     /** Whether the storage refuses an owner that wakes, or the operator has stated that none sleeps. */
@@ -197,7 +197,7 @@ public final class VirtualWatchdogs {
                 .filter(each -> each.getValue().owners().stream()
                         .anyMatch(owner -> nodes.contains(owner.node()) && !owner.isLost()
                                 && (reliesOnReset(owner)
-                                        || (owner.isolation() == Isolation.NONE
+                                        || (owner.isProtectedBy(PossibleOwner.Protection.NONE)
                                                 && hasWitness(owner.node())))))
                 .map(each -> each.getKey().resource())
                 .filter(id -> configuration.primitive(id).filter(one -> !one.isFenceDevice()).isPresent()

@@ -30,7 +30,6 @@ import org.quorate.model.text.Durations;
 import org.quorate.policy.play.WhatIf;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
 import org.quorate.state.ownership.Claims;
 import org.quorate.state.ownership.Owners;
@@ -219,8 +218,9 @@ public final class Survival {
     private Duration takeoverWait(Work work, Set<NodeName> lost) {
         return work instanceof Work.Run run && Claims.isMadeBy(state, run)
                 ? state.resource(run.resource()).owners().stream()
-                        .filter(owner -> lost.contains(owner.node()) && !owner.requiresFencing())
-                        .map(PossibleOwner::takeoverWait).reduce(Duration.ZERO, Durations::longer)
+                        .filter(owner -> lost.contains(owner.node()))
+                        .flatMap(owner -> owner.takeoverWait().limit().stream())
+                        .reduce(Duration.ZERO, Durations::longer)
                 : Duration.ZERO;
     }
 

@@ -8,7 +8,6 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OwnerTerms;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.Request;
 import org.quorate.state.ResourceStatus;
@@ -58,7 +57,7 @@ final class Adoption {
     }
 
     private static ClusterState expired(ClusterState state, Command.AdoptTransition adopt) {
-        return Owners.everywhere(state, status -> status.withRequests(status.requests().stream()
+        return state.withEachResource(status -> status.withRequests(status.requests().stream()
                 .filter(request -> !(request instanceof Request.Move move)
                         || adopt.at().isBefore(move.until()))
                 .toList()));
@@ -86,13 +85,8 @@ final class Adoption {
                     .map(graces -> OwnerTerms.agreed(graces.of(run.resource(), run.node(), Optional.empty()),
                             !Claims.isExclusive(state, run.resource())))
                     .orElseGet(() -> OwnerTerms.waiting(TakeoverWaits.takeoverWait(state, run.resource())));
-            var owner = new PossibleOwner(run.node(), run.incarnation(), action.id(),
-                    state.position().index(),
-                    terms, 0, Owners.isolationOf(state, run), Optional.empty());
-            var known = resources.getOrDefault(run.resource(), ResourceStatus.NONE);
-            resources.put(run.resource(), Claims.isExclusivePromotion(state, run)
-                    ? Owners.promoted(known, owner)
-                    : Owners.adopted(known, owner));
+            resources.put(run.resource(), Owners.adopted(state,
+                    resources.getOrDefault(run.resource(), ResourceStatus.NONE), run, action.id(), terms));
         }
         return state.withResources(resources);
     }

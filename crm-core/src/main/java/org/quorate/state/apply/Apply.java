@@ -47,7 +47,10 @@ public final class Apply {
         if (applied.weight() == Weight.RELEVANT) {
             after = after.withPosition(after.position().madeRelevant());
         }
-        return new Applied(Removed.forgotten(after), applied.outcome(), applied.weight());
+        after = Removed.forgotten(after);
+        assert StateInvariants.brokenBetween(before, after).isEmpty()
+                : command + " breaks " + StateInvariants.brokenBetween(before, after);
+        return new Applied(after, applied.outcome(), applied.weight());
     }
 
     private static Applied dispatch(ClusterState state, Command command) {

@@ -11,7 +11,6 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.ResourceOnNode;
 import org.quorate.state.RuleChange;
 import org.quorate.state.ownership.Claims;
@@ -47,11 +46,7 @@ final class MonitorResults {
         var next = next(state, known, changed,
                 isPromotedByOthers ? Role.PROMOTED : role(state, known, changed));
         var owned = isPromotedByOthers
-                ? Owners.promoted(state, changed.resource(),
-                        new PossibleOwner(changed.node(), changed.incarnation(),
-                                changed.result().action(), state.position().index(), PossibleOwner.FOR_EVER,
-                                0,
-                                node.traits().isolation()))
+                ? Owners.foundPromoted(state, changed, node.traits().isolation())
                 : status;
         return Applied.relevant(RuleChange.EVIDENCE.isInForce(state)
                 ? state.with(changed.resource(),

@@ -1,8 +1,5 @@
 package org.quorate.state.apply;
 
-import java.util.List;
-import java.util.Objects;
-import org.quorate.membership.NodeName;
 import org.quorate.model.Claim;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -12,13 +9,9 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.RuleChange;
-import org.quorate.state.ownership.Claims;
-import org.quorate.state.ownership.Graces;
-import org.quorate.state.ownership.OtherOwner;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.work.Work.Run;
 
@@ -37,8 +30,8 @@ final class ProbeResults {
      * resource.
      *
      * <p>An agent that is missing, or lacks its software, proves nothing. The resource then counts as stopped
-     * if the node never had it. If any incarnation of the node may have it, it must be stopped. With
-     * graces such a probe is kept and ends as FAILED, so that no start follows it.
+     * if the node never had it. If any incarnation of the node may have it, it must be stopped. Such
+     * a probe is kept and ends as FAILED, so that no start follows it.
      */
     static Applied probed(ClusterState state, Run run, Command.ActionResult result) {
         var status = state.resource(run.resource());
@@ -50,8 +43,7 @@ final class ProbeResults {
                 : found(record, isPromotable);
         return switch (found) {
             case Activity.Inactive _ -> {
-                var freed = Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
-                        run.incarnation());
+                var freed = Owners.superseded(Owners.stopped(state, run, result.action()), run);
                 var known = Results.foundInactive(before, result.action());
                 if (RuleChange.GRACES.isInForce(state) && couldNotCheck(record)
                         && known.operations().isEmpty()) {
@@ -82,90 +74,26 @@ final class ProbeResults {
     }
 
     /**
-     * Handles a resource that was found running. This incarnation keeps it if no other node may own it.
-     * Otherwise it must be stopped. A failure from a recurring monitor is kept, because a monitor reports
-     * only changes and the probe may be older.
+     * Handles a resource that was found running. A failure from a recurring monitor is kept, because a
+     * monitor reports only changes and the probe may be older.
      */
     private static ResourceStatus reattached(ClusterState state, ResourceStatus status, Run run,
             Activity.Active active, Command.ActionResult result) {
-        var key = run.key();
-        var owns = switch (Claim.of(state.configuration(), run.resource())) {
-            case START -> true;
-            case PROMOTE -> active.role() == Role.PROMOTED;
-            case NOTHING -> false;
-        };
-        var overtakers = overtakers(state, run);
-        var others = (owns && status.owners().stream().anyMatch(owner -> !owner.node().equals(run.node())
-                && isRival(state, run, owner) && !overtakers.contains(owner.node())
-                && !isLatecomer(state, run, owner)))
-                || (active.role() == Role.PROMOTED && isAnotherPromoted(state, run.resource()));
+        var choice = SecondInstances.choose(state, run, active.role(), result.result());
         var before = status.on(run.node());
-        Activity activity = others || (owns && isGivenAway(state, run, result.result()))
-                ? new Activity.Failing(active.role(), key)
-                : MonitorResults.standing(before).orElse(active);
-        var known = before.withActivity(activity).withOperation(key, result.result());
-        var owned = owns
+        Activity activity = choice.why().stays()
+                ? MonitorResults.standing(before).orElse(active)
+                : new Activity.Failing(active.role(), run.key());
+        var owned = SecondInstances.isClaimed(state, run, active.role())
                 ? Results.taken(state, active.role() == Role.PROMOTED
                         ? status
                         : Owners.demoted(state, run, result.action()), run, result)
-                : Owners.withoutEarlier(Owners.released(state, run, result.action()), run.node(),
-                        run.incarnation());
-        for (var second : overtakers) {
+                : Owners.superseded(Owners.stopped(state, run, result.action()), run);
+        for (var second : choice.displaced()) {
             owned = owned.with(second, owned.on(second).withActivity(failing(false)));
         }
-        return owned.with(run.node(), known);
-    }
-
-    /**
-     * The nodes that reported an at-least-one resource between the return of its former owner and this probe
-     * of that owner. Their instances count as found second, so the order of the results decides nothing.
-     */
-    private static List<NodeName> overtakers(ClusterState state, Run run) {
-        if (!RuleChange.GRACES.isInForce(state) || !Graces.mayGiveBack(state, run.resource(), run.node())
-                || Claims.isExclusive(state, run.resource())
-                || !RuleChange.RETURNING_OWNERS.isInForce(state)) {
-            return List.of();
-        }
-        var status = state.resource(run.resource());
-        long returned = Objects.requireNonNull(state.nodes().get(run.node())).changedAt();
-        if (status.owners().stream().anyMatch(owner -> owner.is(run.node(), run.incarnation()))) {
-            return List.of();
-        }
-        return status.owners().stream().filter(owner -> owner.grantedAt() > returned)
-                .map(PossibleOwner::node)
-                .filter(node -> status.on(node).activity().equals(new Activity.Active(Role.STARTED)))
-                .toList();
-    }
-
-    /** An at-least-one resource keeps its lost owners, and they are no reason to stop it after a hiccup. */
-    private static boolean isRival(ClusterState state, Run run, PossibleOwner owner) {
-        return !RuleChange.GRACES.isInForce(state) || !owner.isLost()
-                || Claims.isExclusive(state, run.resource());
-    }
-
-    /**
-     * Whether that owner came after this incarnation, and is not known to run the resource. A probe after a
-     * refresh then finds only what the log had accepted before, so the instance stays healthy.
-     */
-    private static boolean isLatecomer(ClusterState state, Run run, PossibleOwner other) {
-        var status = state.resource(run.resource());
-        return RuleChange.ENDING_FORFEITURES.isInForce(state)
-                && !(status.on(other.node()).activity() instanceof Activity.Active)
-                && status.owners().stream().anyMatch(
-                        own -> own.is(run.node(), run.incarnation()) && own.grantedAt() < other.grantedAt());
-    }
-
-    /** A paused resource has no address and may have slept through another owner, so it needs a record. */
-    private static boolean isGivenAway(ClusterState state, Run run, OpRecord record) {
-        return record.status() == OpRecord.Status.PAUSED
-                ? !Graces.mayGiveBack(state, run.resource(), run.node())
-                : Graces.isForfeited(state, run.resource(), run.node());
-    }
-
-    /** Whether another instance may be promoted, in a globally unique clone with one promotion. */
-    private static boolean isAnotherPromoted(ClusterState state, ResourceId instance) {
-        return Claims.hasExclusivePromotion(state, instance)
-                && !OtherOwner.promoted(state, instance).isEmpty();
+        return owned.with(run.node(),
+                before.withActivity(activity).withOperation(run.key(), result.result()));
     }
 
     static boolean isPromotable(ClusterState state, ResourceId resource) {

@@ -16,7 +16,6 @@ import org.quorate.state.Failures;
 import org.quorate.state.Fencing;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Outcome;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress.Ending;
 import org.quorate.state.Refusals;
 import org.quorate.state.ResourceOnNode;
@@ -27,8 +26,6 @@ import org.quorate.state.ownership.FormerOwners;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Presences;
 import org.quorate.state.ownership.Requests;
-import org.quorate.state.ownership.TakeoverWaits;
-import org.quorate.state.ownership.TermsChanges;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
@@ -131,7 +128,7 @@ final class Results {
         }
         if (!target.incarnation().equals(fence.incarnation())) {
             return Applied.relevant(
-                    Presences.noted(Owners.withoutUpTo(after, fence.target(), fence.incarnation()), fencing));
+                    Presences.noted(Owners.fenced(after, fence.target(), fence.incarnation()), fencing));
         }
         return Applied.relevant(Presences.fenced(after, fence.target(), target, fencing));
     }
@@ -159,7 +156,7 @@ final class Results {
             after = after.withProgress(after.progress().with(result.action(), Ending.FAILED));
             return Applied.relevant(Requests.ended(after, run.resource(), run.node(), Ending.FAILED));
         }
-        var after = Owners.withoutClearedPromotions(succeeded(
+        var after = Owners.promotionsTakenOver(succeeded(
                 state.with(run.resource(), succeeded(state, known, run, result)), result.action()), run,
                 result.action());
         after = FormerOwners.after(after, run);
@@ -176,8 +173,8 @@ final class Results {
         var record = result.result();
         return switch (run.task()) {
             case START, MIGRATE_FROM ->
-                Owners.arrived(state, run, result.action()).with(run.node(), started(known, run, record));
-            case PROMOTE -> Owners.withoutCleared(state, run, result.action()).with(run.node(),
+                Owners.started(state, run, result.action()).with(run.node(), started(known, run, record));
+            case PROMOTE -> Owners.takenOver(state, run, result.action()).with(run.node(),
                     inRole(known, run, record));
             case DEMOTE -> demoted(state, run, result.action()).with(run.node(), inRole(known, run, record));
             case MONITOR -> status.with(run.node(), known.withOperation(run.key(), record));
@@ -186,7 +183,7 @@ final class Results {
             // The source stays a possible owner until its stop.
             case MIGRATE_TO -> status.with(run.node(), foundInactive(known, result.action()));
             case STOP ->
-                Owners.released(state, run, result.action()).with(run.node(),
+                Owners.stopped(state, run, result.action()).with(run.node(),
                         foundInactive(known, result.action()));
         };
     }
@@ -194,7 +191,7 @@ final class Results {
     /** A globally unique instance keeps its owner after a demote. */
     private static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         return Claims.isOfPromotion(state, run.resource())
-                ? Owners.released(state, run, by)
+                ? Owners.stopped(state, run, by)
                 : Owners.demoted(state, run, by);
     }
 
@@ -272,14 +269,7 @@ final class Results {
     /** Makes this incarnation a possible owner, in place of the node's earlier ones. */
     static ResourceStatus taken(ClusterState state, ResourceStatus status, Run run,
             Command.ActionResult result) {
-        var found = new PossibleOwner(run.node(), run.incarnation(), result.action(),
-                state.position().index(), TakeoverWaits.holdOf(state, run), 0,
-                Owners.isolationOf(state, run));
-        var owner = RuleChange.GRACES.isInForce(state) ? TermsChanges.found(state, run, found) : found;
-        var granted = Owners.granted(Owners.withoutEarlier(status, run.node(), run.incarnation()), owner);
-        return Claims.hasExclusivePromotion(state, run.resource()) && !isUnpromoted(result.result())
-                ? Owners.promoted(granted, owner)
-                : granted;
+        return Owners.found(state, status, run, result.action(), !isUnpromoted(result.result()));
     }
 
     /** A notification never fails, whatever its exit code. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Evidence;
 import org.quorate.state.PossibleOwner;
@@ -40,8 +39,9 @@ public final class FormerOwners {
                 var later = known.owner().incarnation().compareTo(owner.incarnation()) > 0
                         ? known.owner()
                         : owner;
-                merged = later.with(owner.promotion().or(known.owner()::promotion))
-                        .waiting(Durations.longer(owner.takeoverWait(), known.owner().takeoverWait()));
+                merged = new PossibleOwner(later.node(), later.incarnation(), later.standing(), later.grant(),
+                        owner.promotion().or(known.owner()::promotion), later.instance(),
+                        later.terms().withWait(owner.takeoverWait().orLonger(known.owner().takeoverWait())));
             }
         }
         former.add(new Evidence.FormerOwner(id, merged));

@@ -18,6 +18,7 @@ import org.quorate.state.Command;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.RuleChange;
+import org.quorate.state.Silence;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
@@ -30,8 +31,6 @@ public final class Graces {
 
     /** The grace under fencing and under a watchdog, and the shortest silence for which a node is fenced. */
     public static final Duration DEFAULT = Duration.ofSeconds(5);
-    /** The silence that is noted for a machine which its fence device reports as off. It ends every grace. */
-    public static final Duration SWITCHED_OFF = PossibleOwner.FOR_EVER;
 
     static final Duration LONGEST = Duration.ofMinutes(10);
 
@@ -57,7 +56,7 @@ public final class Graces {
 
     /** Whether the owner's node is away, and no other node may claim the resource yet. */
     public static boolean protects(ClusterState state, PossibleOwner owner) {
-        return owner.terms().silence().compareTo(owner.terms().grace()) < 0 && isAway(state, owner.node());
+        return !owner.isPast(owner.terms().grace()) && isAway(state, owner.node());
     }
 
     /** Whether a node that is away must not be fenced yet. */
@@ -72,9 +71,8 @@ public final class Graces {
         }
         var beforeFencing = beforeFencing(state, node);
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
-                .filter(owner -> owner.node().equals(node)).map(PossibleOwner::terms)
-                .flatMap(terms -> Stream.of(terms.grace(), beforeFencing)
-                        .filter(end -> end.compareTo(terms.silence()) > 0))
+                .filter(Owners.on(node)).flatMap(owner -> Stream.of(owner.terms().grace(), beforeFencing)
+                        .filter(end -> !owner.isPast(end)))
                 .min(Duration::compareTo);
     }
 
@@ -95,7 +93,9 @@ public final class Graces {
     /** Whether a fence device has reported the node as off during its present absence. */
     public static boolean isSwitchedOff(ClusterState state, NodeName node) {
         return state.resources().values().stream().flatMap(status -> status.owners().stream())
-                .anyMatch(owner -> owner.node().equals(node) && owner.terms().silence().equals(SWITCHED_OFF));
+                .anyMatch(owner -> owner.node().equals(node)
+                        && owner.standing() instanceof PossibleOwner.Standing.Ended ended
+                        && ended.silence().equals(Silence.switchedOff()));
     }
 
     private static boolean isAway(ClusterState state, NodeName node) {
@@ -109,17 +109,8 @@ public final class Graces {
                 || node.changedAt() != noted.since()) {
             return Applied.duplicate(state);
         }
-        var after = TermsChanges.changed(state, (_, owner) -> owner.node().equals(noted.node())
-                ? owner.on(owner.terms().withSilence(longer(owner.terms().silence(), noted.silence())))
-                : owner);
+        var after = Owners.after(state, Owners.on(noted.node()), new OwnerMachine.Silent(noted.silence()));
         return after.equals(state) ? Applied.duplicate(state) : Applied.relevant(after);
-    }
-
-    /** A node that has joined again gets whole graces at its next loss. */
-    static ClusterState renewed(ClusterState state, NodeName node) {
-        return TermsChanges.changed(state, (_, owner) -> owner.node().equals(node)
-                ? owner.on(owner.terms().withSilence(Duration.ZERO))
-                : owner);
     }
 
     /** Marks the lost owners that the adopted transition takes a resource from, or fences. */
@@ -132,25 +123,18 @@ public final class Graces {
                 continue;
             }
             if (action.work() instanceof Work.Fence fence) {
-                state = TermsChanges.changed(state,
-                        (_, owner) -> owner.node().equals(fence.target()) && owner.isLost()
-                                ? owner.on(owner.terms().forfeited())
-                                : owner);
+                state = Owners.after(state, Owners.on(fence.target()), new OwnerMachine.Forfeited());
             } else if (action.work() instanceof Run run && Claims.isMadeBy(state, run)) {
                 for (var other : OtherOwner.of(state, run)) {
-                    if (other.owner().isLost() && !other.owner().node().equals(run.node())) {
-                        state = forfeited(state, other.resource(), other.owner());
+                    var owner = other.owner();
+                    if (!owner.node().equals(run.node())) {
+                        state = state.with(other.resource(), Owners.after(state.resource(other.resource()),
+                                owner::equals, new OwnerMachine.Forfeited()));
                     }
                 }
             }
         }
         return state;
-    }
-
-    private static ClusterState forfeited(ClusterState state, ResourceId id, PossibleOwner lost) {
-        var status = state.resource(id);
-        return state.with(id, status.withOwners(status.owners().stream()
-                .map(owner -> owner.equals(lost) ? owner.on(owner.terms().forfeited()) : owner).toList()));
     }
 
     /**
@@ -163,18 +147,8 @@ public final class Graces {
                 && !isForfeited(state, resource, node);
     }
 
-    /**
-     * Ends a forfeiture, because the instance that it was about has stopped or may run beside another. The
-     * node would otherwise stop a healthy service at its next loss of contact.
-     */
-    static PossibleOwner unforfeited(ClusterState state, PossibleOwner owner) {
-        return owner.terms().isForfeited() && RuleChange.ENDING_FORFEITURES.isInForce(state)
-                ? owner.on(owner.terms().unforfeited())
-                : owner;
-    }
-
     public static boolean isForfeited(ClusterState state, ResourceId resource, NodeName node) {
         return state.resource(resource).owners().stream()
-                .anyMatch(owner -> owner.node().equals(node) && owner.terms().isForfeited());
+                .anyMatch(owner -> owner.node().equals(node) && owner.isForfeited());
     }
 }

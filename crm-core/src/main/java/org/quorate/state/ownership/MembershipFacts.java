@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.quorate.membership.BootTag;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.NodeStanding;
@@ -14,6 +15,7 @@ import org.quorate.membership.Standings;
 import org.quorate.membership.VoterList;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Evidence;
 import org.quorate.state.Voter;
 import org.quorate.state.Voters;
 
@@ -63,15 +65,10 @@ public final class MembershipFacts {
     private static Duration longestHold(ClusterState state) {
         var longest = Durations.longer(Owners.timings(state.configuration()).takeoverWait(),
                 Witnesses.longestPatience(state));
-        for (var status : state.resources().values()) {
-            for (var owner : status.owners()) {
-                if (!owner.requiresFencing() && owner.takeoverWait().compareTo(longest) > 0) {
-                    longest = owner.takeoverWait();
-                }
-            }
-        }
-        return state.evidence().formerOwners().stream().map(former -> former.owner().takeoverWait())
-                .reduce(longest, Durations::longer);
+        return Stream
+                .concat(state.resources().values().stream().flatMap(status -> status.owners().stream()),
+                        state.evidence().formerOwners().stream().map(Evidence.FormerOwner::owner))
+                .flatMap(owner -> owner.takeoverWait().limit().stream()).reduce(longest, Durations::longer);
     }
 
     /** The members, each in its incarnation. */

@@ -1,11 +1,16 @@
 package org.quorate.state.ownership;
 
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.membership.Timings;
@@ -14,18 +19,25 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
+import org.quorate.state.Command;
+import org.quorate.state.Frozen;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OwnerTerms;
 import org.quorate.state.PossibleOwner;
+import org.quorate.state.PossibleOwner.Grant;
+import org.quorate.state.PossibleOwner.Instance;
+import org.quorate.state.PossibleOwner.Protection;
 import org.quorate.state.ResourceStatus;
 import org.quorate.state.RuleChange;
+import org.quorate.state.Wait;
+import org.quorate.state.ownership.OwnerMachine.Event;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.ActionId;
 import org.quorate.state.work.Work;
 import org.quorate.state.work.Work.Run;
 
-/** Adds and removes the possible owners of resources (docs/design/leases.md). */
+/** Tells {@link OwnerMachine} what an entry means for which possible owner (docs/design/leases.md). */
 public final class Owners {
 
     private Owners() {}
@@ -44,159 +56,170 @@ public final class Owners {
                 : wanted.compareTo(Timings.LONGEST) > 0 ? Timings.LONGEST : wanted;
     }
 
-    /**
-     * The isolation that this incarnation reported. It does not cover an incoming migration, which may arrive
-     * before the daemon knows of it or has armed a watchdog.
-     */
-    public static Isolation isolationOf(ClusterState state, Run run) {
-        if (run.task() == Work.Task.MIGRATE_FROM) {
-            return Isolation.ARRIVING;
-        }
-        var node = state.nodes().get(run.node());
-        return node != null && node.incarnation().equals(run.incarnation())
-                ? isolationOf(state, node)
-                : Isolation.NONE;
-    }
-
-    /** With graces every watchdog counts, because the terms leave it the time that it takes. */
+    /** Every watchdog counts, because the terms leave it the time that it takes. */
     public static Isolation isolationOf(ClusterState state, NodeStatus node) {
         return RuleChange.GRACES.isInForce(state) && node.traits().resetTakes().isPositive()
                 ? Isolation.WATCHDOG
                 : node.traits().isolation();
     }
 
-    /** Applies a successful start or migrate_from. The node's usual isolation now covers the resource. */
-    public static ResourceStatus arrived(ClusterState state, Run run, ActionId by) {
-        var status = withoutCleared(state, run, by);
+    /** The instance that the action brings about, or finds. */
+    private static Instance instanceOf(ClusterState state, Run run) {
+        return run.task() == Work.Task.MIGRATE_FROM
+                ? Instance.ARRIVING
+                : new Instance.Present(protectionOf(state, run));
+    }
+
+    private static Protection protectionOf(ClusterState state, Run run) {
         var node = state.nodes().get(run.node());
-        return status.withOwners(status.owners().stream()
-                .map(owner -> node != null && owner.is(run.node(), run.incarnation())
-                        && owner.grantedBy().compareTo(by) <= 0
-                                ? covered(state, owner, run, isolationOf(state, node))
-                                : owner)
-                .toList());
+        return node != null && node.incarnation().equals(run.incarnation())
+                ? Protection.of(isolationOf(state, node))
+                : Protection.NONE;
     }
 
-    /** An earlier escape says nothing of this instance, and an arrival may have been restarted by hand. */
-    private static PossibleOwner covered(ClusterState state, PossibleOwner owner, Run by, Isolation usual) {
-        boolean isUnproved = owner.isolation().lacksKill()
-                || (owner.isArriving() && by.task() == Work.Task.START);
-        if (RuleChange.GRACES.isInForce(state) && isUnproved && usual != Isolation.NONE) {
-            return owner.isolatedBy(usual).on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
-        }
-        return owner.isArriving() ? owner.isolatedBy(usual) : owner;
+    /** Makes the node of an adopted claim an owner. */
+    public static ResourceStatus adopted(ClusterState state, ResourceStatus status, Run run, ActionId claim,
+            OwnerTerms terms) {
+        // A target's daemon may learn of neither the arrival nor this claim, so it stays unprotected.
+        boolean isTarget = known(status, run.node(), run.incarnation()).filter(PossibleOwner::isArriving)
+                .isPresent();
+        var owner = PossibleOwner.of(run.node(), run.incarnation(),
+                new Grant(claim, state.position().index()),
+                isTarget ? Instance.ARRIVING : instanceOf(state, run), terms);
+        return Claims.isExclusivePromotion(state, run) ? promoted(status, owner) : granted(status, owner);
     }
 
-    /** Adds an owner, or renews the grant of the same incarnation; never shortens its wait. */
-    public static ResourceStatus granted(ResourceStatus status, PossibleOwner owner) {
-        var owners = new ArrayList<PossibleOwner>();
-        var grant = owner;
-        for (var known : status.owners()) {
-            if (known.is(owner.node(), owner.incarnation())) {
-                grant = renewed(known, owner, known.laterGrant(owner));
-            } else {
-                owners.add(known);
-            }
-        }
-        owners.add(grant);
-        return status.withOwners(owners);
-    }
-
-    /**
-     * Terms with graces follow the state by themselves, so a further grant leaves them as they are. An owner
-     * whose instance had escaped it proves its terms anew after the restart.
-     */
-    private static PossibleOwner renewed(PossibleOwner known, PossibleOwner again, PossibleOwner merged) {
-        if (known.terms().newest().isPresent() && known.isolation().lacksKill()
-                && !merged.isolation().lacksKill()) {
-            return merged.on(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
-        }
-        return known.terms().newest().isPresent() && again.terms().newest().isPresent()
-                ? merged.on(known.terms())
-                : merged.on(known.terms())
-                        .waiting(Durations.longer(known.takeoverWait(), again.takeoverWait()));
-    }
-
-    /**
-     * Grants an adopted claim. The target of a migration stays unprotected, because its daemon may learn of
-     * neither the arrival nor this claim.
-     */
-    public static ResourceStatus adopted(ResourceStatus status, PossibleOwner owner) {
-        boolean isArriving = status.owners().stream()
-                .anyMatch(known -> known.isolation() == Isolation.ARRIVING
-                        && known.is(owner.node(), owner.incarnation()));
-        return granted(status, isArriving ? owner.isolatedBy(Isolation.ARRIVING) : owner);
-    }
-
-    /** Records a promotion that the cluster did not schedule. */
-    public static ResourceStatus promoted(ClusterState state, ResourceId resource, PossibleOwner owner) {
-        var status = state.resource(resource);
-        return Claims.hasExclusivePromotion(state, resource)
+    /** Records a promotion that a recurring monitor has found, and that the cluster did not schedule. */
+    public static ResourceStatus foundPromoted(ClusterState state, Command.MonitorChanged report,
+            Isolation isolation) {
+        var status = state.resource(report.resource());
+        var owner = PossibleOwner.of(report.node(), report.incarnation(),
+                new Grant(report.result().action(), state.position().index()),
+                new Instance.Present(Protection.of(isolation)), OwnerTerms.UNPROVED);
+        return Claims.hasExclusivePromotion(state, report.resource())
                 ? promoted(status, owner)
                 : granted(status, owner);
     }
 
-    /** Records the possible promotion of a globally unique instance. The grant of its start is kept. */
-    public static ResourceStatus promoted(ResourceStatus status, PossibleOwner promoting) {
-        var promotion = new PossibleOwner.Promotion(promoting.grantedBy(), promoting.grantedAt());
-        var owner = status.owners().stream()
-                .filter(known -> known.is(promoting.node(), promoting.incarnation())).findFirst()
-                .map(known -> renewed(known, promoting, known))
-                .orElse(promoting);
-        return granted(status, owner.with(Optional.of(promotion)));
+    /**
+     * Makes the incarnation that has found a resource its owner, in place of the node's earlier ones. It may
+     * time what it inherits by any lease since it joined. If it inherits no terms, it obeys none.
+     */
+    public static ResourceStatus found(ClusterState state, ResourceStatus status, Run run, ActionId by,
+            boolean mayBePromoted) {
+        var seen = instanceOf(state, run);
+        var grant = new Grant(by, state.position().index());
+        var own = status.owners().stream().filter(owner -> owner.node().equals(run.node())).toList();
+        PossibleOwner found;
+        if (!RuleChange.GRACES.isInForce(state)) {
+            found = foundWithoutGraces(state, status, run, grant);
+        } else if (own.isEmpty()) {
+            found = PossibleOwner.of(run.node(), run.incarnation(), grant,
+                    new Instance.Present(OwnerMachine.weaker(Instance.ARRIVING, seen)), OwnerTerms.UNPROVED);
+        } else {
+            var last = Collections.max(own, Comparator.comparing(PossibleOwner::incarnation));
+            var wait = own.stream().map(PossibleOwner::takeoverWait).reduce(Wait::orLonger).orElseThrow()
+                    .plus(Objects.requireNonNull(state.nodes().get(run.node())).longestHold());
+            found = next(last, new OwnerMachine.Found(run.incarnation(), grant, seen, wait));
+            if (last.isLost() && !Claims.isExclusive(state, run.resource())) {
+                found = pardoned(state, found);
+            }
+        }
+        if (mayBePromoted && Claims.hasExclusivePromotion(state, run.resource())) {
+            found = next(found, new OwnerMachine.Promoted(grant, found.takeoverWait()));
+        }
+        return withNewest(superseded(status, run), found);
+    }
+
+    private static PossibleOwner foundWithoutGraces(ClusterState state, ResourceStatus status, Run run,
+            Grant grant) {
+        var terms = OwnerTerms.waiting(TakeoverWaits.holdOf(state, run));
+        var seen = instanceOf(state, run);
+        return known(status, run.node(), run.incarnation())
+                .map(known -> next(known, new OwnerMachine.Granted(grant, seen, terms)))
+                .orElseGet(() -> PossibleOwner.of(run.node(), run.incarnation(), grant, seen, terms));
+    }
+
+    private static ResourceStatus granted(ResourceStatus status, PossibleOwner owner) {
+        return withNewest(status, known(status, owner.node(), owner.incarnation())
+                .map(known -> next(known,
+                        new OwnerMachine.Granted(owner.grant(), owner.instance(), owner.terms())))
+                .orElse(owner));
+    }
+
+    private static ResourceStatus promoted(ResourceStatus status, PossibleOwner owner) {
+        return withNewest(status, next(known(status, owner.node(), owner.incarnation()).orElse(owner),
+                new OwnerMachine.Promoted(owner.grant(), owner.takeoverWait())));
+    }
+
+    private static Optional<PossibleOwner> known(ResourceStatus status, NodeName node,
+            Incarnation incarnation) {
+        return status.owners().stream().filter(owner -> owner.is(node, incarnation)).findFirst();
+    }
+
+    /** Owners stand in the order of their last grants. */
+    private static ResourceStatus withNewest(ResourceStatus status, PossibleOwner newest) {
+        return status.withOwners(Stream.concat(
+                status.owners().stream().filter(owner -> !owner.is(newest.node(), newest.incarnation())),
+                Stream.of(newest)).toList());
+    }
+
+    /** Applies a successful start or migrate_from. */
+    public static ResourceStatus started(ClusterState state, Run run, ActionId by) {
+        var usual = protectionOf(state, run);
+        return after(takenOver(state, run, by), of(run), RuleChange.GRACES.isInForce(state)
+                ? new OwnerMachine.Started(by, run.task(), usual)
+                : new OwnerMachine.Arrived(by, usual));
     }
 
     /**
-     * Applies a stop, demote or probe that showed that the node owns nothing. It ends every earlier grant to
-     * that incarnation, except that of a start or promote that may still run.
+     * Applies a stop, demote or probe that showed that the node owns nothing. That proves nothing while an
+     * earlier start or promote may still run there.
      */
-    public static ResourceStatus released(ClusterState state, Run run, ActionId by) {
+    public static ResourceStatus stopped(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
-        var claims = claimsToCome(state, run);
+        var claims = unfinished(state, run, other -> Claims.isMadeBy(state, other));
         if (claims.stream().anyMatch(claim -> claim.compareTo(by) < 0)) {
             return status;
         }
-        return status.withOwners(status.owners().stream()
-                .filter(owner -> !claims.isEmpty() || !owner.is(run.node(), run.incarnation())
-                        || owner.isGrantedAfter(by))
-                .map(owner -> owner.is(run.node(), run.incarnation())
-                        ? anew(state, run, owner, by).demotedBy(by)
-                        : owner)
-                .toList());
+        var stopped = after(status, of(run), new OwnerMachine.Stopped(by, !claims.isEmpty()));
+        return stopped.withOwners(stopped.owners().stream()
+                .map(owner -> of(run).test(owner) ? claimedAgain(state, run, owner, by) : owner).toList());
     }
 
-    /**
-     * Applies a demote or probe that showed a globally unique instance unpromoted. It ends every earlier
-     * promotion, unless one may still run. The node keeps the instance.
-     */
+    /** Without graces, a start after a stop needs only the takeover wait of the time of its adoption. */
+    private static PossibleOwner claimedAgain(ClusterState state, Run run, PossibleOwner owner,
+            ActionId stop) {
+        return !RuleChange.GRACES.isInForce(state) && owner.grant().isAfter(stop)
+                && state.position().relevant() <= owner.grantedAt()
+                        ? next(owner,
+                                new OwnerMachine.WaitChanged(
+                                        TakeoverWaits.takeoverWait(state, run.resource())))
+                        : pardoned(state, owner);
+    }
+
+    private static PossibleOwner pardoned(ClusterState state, PossibleOwner owner) {
+        return RuleChange.ENDING_FORFEITURES.isInForce(state)
+                ? next(owner, new OwnerMachine.Pardoned())
+                : owner;
+    }
+
+    /** Applies a demote or probe that showed a globally unique instance unpromoted, unless a promote may run. */
     public static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
-        boolean mayBePromoted = state.progress().transition().with(run.resource()).stream()
-                .anyMatch(action -> action.id().compareTo(by) < 0 && !state.progress().hasEnded(action)
-                        && action.work() instanceof Run other && other.task() == Work.Task.PROMOTE
-                        && other.node().equals(run.node()) && other.incarnation().equals(run.incarnation()));
-        return mayBePromoted
-                ? status
-                : status.withOwners(status.owners().stream()
-                        .map(owner -> owner.is(run.node(), run.incarnation()) ? owner.demotedBy(by) : owner)
-                        .toList());
+        return unfinished(state, run, other -> other.task() == Work.Task.PROMOTE).stream()
+                .anyMatch(promote -> promote.compareTo(by) < 0)
+                        ? status
+                        : after(status, of(run), new OwnerMachine.Demoted(by));
     }
 
-    /** After a stop, a later start needs only the takeover wait that was in force at its adoption. */
-    private static PossibleOwner anew(ClusterState state, Run run, PossibleOwner owner, ActionId by) {
-        return !RuleChange.GRACES.isInForce(state) && owner.grantedBy().compareTo(by) > 0
-                && state.position().relevant() <= owner.grantedAt()
-                        ? owner.waiting(TakeoverWaits.takeoverWait(state, run.resource()))
-                        : Graces.unforfeited(state, owner);
-    }
-
-    /** The unfinished claims of that resource and incarnation. */
-    private static List<ActionId> claimsToCome(ClusterState state, Run run) {
+    /** Such actions of the same resource and incarnation that have not ended. */
+    private static List<ActionId> unfinished(ClusterState state, Run run, Predicate<Run> which) {
         var progress = state.progress();
         return progress.transition().with(run.resource()).stream()
                 .filter(action -> action.work() instanceof Run other && other.node().equals(run.node())
                         && other.incarnation().equals(run.incarnation()) && !progress.hasEnded(action)
-                        && Claims.isMadeBy(state, other))
+                        && which.test(other))
                 .map(Action::id).toList();
     }
 
@@ -207,105 +230,94 @@ public final class Owners {
                         || owner.grantedBy().compareTo(before) < 0));
     }
 
-    /**
-     * Removes lost owners after a successful start or promote. Before the action, its node had the voters
-     * confirm that the lost owners were no longer active.
-     *
-     * <p>That covers at least those lost before the action's first adoption, however often it was carried
-     * over. A start that may have run as at-least-one asked nothing, and removes none.
-     */
-    public static ResourceStatus withoutCleared(ClusterState state, Run run, ActionId claim) {
+    /** Applies a successful claim to the lost owners. */
+    public static ResourceStatus takenOver(ClusterState state, Run run, ActionId claim) {
         var status = state.resource(run.resource());
-        var adoptedAt = status.owners().stream()
-                .filter(owner -> owner.is(run.node(), run.incarnation()) && owner.grantedBy().equals(claim)
-                        && !owner.terms().mayNotHaveAsked())
-                .mapToLong(PossibleOwner::grantedAt).findFirst().orElse(0);
-        return status.withOwners(status.owners().stream().filter(owner -> !owner.isLost()
-                || owner.lostAt() > adoptedAt || owner.is(run.node(), run.incarnation())).toList());
+        return asking(status, run).map(PossibleOwner::grant).filter(grant -> grant.by().equals(claim))
+                .map(grant -> after(status, of(run).negate(), new OwnerMachine.TakenOver(grant.at())))
+                .orElse(status);
     }
 
-    /**
-     * Like {@link #withoutCleared}, for a globally unique clone. It clears the promotions of other instances
-     * whose owners were lost by then. Those nodes remain possible owners of their instances.
-     */
-    public static ClusterState withoutClearedPromotions(ClusterState state, Run run, ActionId claim) {
-        if (!Claims.isExclusivePromotion(state, run)) {
-            return state;
-        }
-        long adoptedAt = state.resource(run.resource()).owners().stream()
-                .filter(owner -> owner.is(run.node(), run.incarnation()) && !owner.terms().mayNotHaveAsked())
-                .flatMap(owner -> owner.promotion().stream())
-                .filter(promotion -> promotion.by().equals(claim))
-                .mapToLong(PossibleOwner.Promotion::at).findFirst().orElse(0);
-        var after = state;
-        for (var other : OtherOwner.promoted(state, run.resource())) {
-            if (other.owner().isLost() && other.owner().lostAt() <= adoptedAt) {
-                var status = after.resource(other.resource());
-                after = after.with(other.resource(), status.withOwners(status.owners().stream()
-                        .map(owner -> owner.equals(other.owner()) ? owner.with(Optional.empty()) : owner)
-                        .toList()));
-            }
-        }
-        return after;
+    /** The same for the promotions of other instances of a globally unique clone. */
+    public static ClusterState promotionsTakenOver(ClusterState state, Run run, ActionId claim) {
+        return asking(state.resource(run.resource()), run).flatMap(PossibleOwner::promotion)
+                .filter(grant -> grant.by().equals(claim) && Claims.isExclusivePromotion(state, run))
+                .map(grant -> after(state, (id, _) -> Optional
+                        .<Event>of(new OwnerMachine.PromotionTakenOver(grant.at()))
+                        .filter(_ -> id.isInstance() && id.resource().equals(run.resource().resource())
+                                && !id.equals(run.resource()))))
+                .orElse(state);
     }
 
-    /** Removes the earlier incarnations of a node, after a later one has checked the resource. */
-    public static ResourceStatus withoutEarlier(ResourceStatus status, NodeName node,
-            Incarnation incarnation) {
-        return status.withOwners(status.owners().stream().filter(
-                owner -> !owner.node().equals(node) || owner.incarnation().compareTo(incarnation) >= 0)
-                .toList());
+    /** The owner that ran a claim, unless that may have run as at-least-one, which asks no voter. */
+    private static Optional<PossibleOwner> asking(ResourceStatus status, Run claim) {
+        return known(status, claim.node(), claim.incarnation())
+                .filter(owner -> !owner.terms().mayNotHaveAsked());
     }
 
-    /**
-     * Removes the fenced incarnation and all earlier ones. A later one is kept, because it may have started
-     * after the fencing.
-     */
-    public static ClusterState withoutUpTo(ClusterState state, NodeName node, Incarnation incarnation) {
-        return everywhere(state, status -> withoutEarlier(status, node,
-                new Incarnation(incarnation.value() + 1)));
+    /** Applies a probe to the node's earlier incarnations. */
+    public static ResourceStatus superseded(ResourceStatus status, Run probe) {
+        return after(status, owner -> owner.node().equals(probe.node())
+                && owner.incarnation().compareTo(probe.incarnation()) < 0, new OwnerMachine.Superseded());
     }
 
-    /** Removes the ownerships of an incarnation that has left, of what it has seen stopped. */
+    /** An incarnation after the fenced one stays an owner, because it may have started after the fencing. */
+    public static ClusterState fenced(ClusterState state, NodeName node, Incarnation upTo) {
+        return after(state, owner -> owner.node().equals(node) && owner.incarnation().compareTo(upTo) <= 0,
+                new OwnerMachine.Fenced());
+    }
+
+    /** Without graces a node left only when it had stopped everything. */
     static ClusterState left(ClusterState state, NodeName node, Incarnation incarnation) {
-        return everywhere(state, status -> {
-            boolean isStopped = status.on(node).activity() instanceof Activity.Inactive;
-            return status.withOwners(status.owners().stream().filter(owner -> !owner.is(node, incarnation)
-                    || (RuleChange.GRACES.isInForce(state) && (!isStopped || owner.isArriving()))).toList());
-        });
-    }
-
-    /** Removes all incarnations of a node that is known to be off. */
-    static ClusterState without(ClusterState state, NodeName node) {
-        return everywhere(state, status -> status
-                .withOwners(status.owners().stream().filter(owner -> !owner.node().equals(node)).toList()));
-    }
-
-    /**
-     * Removes the ownerships of a rebooted node, except those of incoming live migrations, which may have
-     * arrived since.
-     */
-    static ClusterState rebooted(ClusterState state, NodeName node) {
-        return everywhere(state, status -> status.withOwners(status.owners().stream()
-                .filter(owner -> !owner.node().equals(node) || owner.isolation() == Isolation.ARRIVING)
-                .toList()));
+        return after(state, (id, owner) -> Optional.<Event>of(RuleChange.GRACES.isInForce(state)
+                ? new OwnerMachine.Left(state.resource(id).on(node).activity() instanceof Activity.Inactive)
+                : new OwnerMachine.Unclaimed()).filter(_ -> owner.is(node, incarnation)));
     }
 
     public static boolean has(ClusterState state, NodeName node) {
         return state.resources().values().stream()
-                .anyMatch(status -> status.owners().stream().anyMatch(owner -> owner.node().equals(node)));
+                .anyMatch(status -> status.owners().stream().anyMatch(on(node)));
     }
 
-    /** Marks the ownerships of an incarnation as lost at {@code index}. */
-    static ClusterState lost(ClusterState state, NodeName node, Incarnation incarnation, long index) {
-        return everywhere(state, status -> status.withOwners(status.owners().stream()
-                .map(owner -> owner.is(node, incarnation) && !owner.isLost() ? owner.lost(index) : owner)
-                .toList()));
+    static Predicate<PossibleOwner> on(NodeName node) {
+        return owner -> owner.node().equals(node);
     }
 
-    public static ClusterState everywhere(ClusterState state, UnaryOperator<ResourceStatus> change) {
-        var changed = new TreeMap<>(state.resources());
-        changed.replaceAll((_, status) -> change.apply(status));
-        return state.withResources(changed);
+    private static Predicate<PossibleOwner> of(Run run) {
+        return owner -> owner.is(run.node(), run.incarnation());
+    }
+
+    /** For an event that ends no ownership. */
+    private static PossibleOwner next(PossibleOwner owner, Event event) {
+        return OwnerMachine.next(owner, event).orElseThrow();
+    }
+
+    static ResourceStatus after(ResourceStatus status, Predicate<PossibleOwner> whom, Event event) {
+        return after(status, owner -> Optional.of(event).filter(_ -> whom.test(owner)));
+    }
+
+    static ClusterState after(ClusterState state, Predicate<PossibleOwner> whom, Event event) {
+        return after(state, (_, owner) -> Optional.of(event).filter(_ -> whom.test(owner)));
+    }
+
+    private static ResourceStatus after(ResourceStatus status,
+            Function<PossibleOwner, Optional<Event>> events) {
+        return status.withOwners(status.owners().stream().flatMap(owner -> events.apply(owner)
+                .map(event -> OwnerMachine.next(owner, event)).orElse(Optional.of(owner)).stream()).toList());
+    }
+
+    /** Gives each owner its event, if it has one. The new state shares what stays the same. */
+    static ClusterState after(ClusterState state,
+            BiFunction<ResourceId, PossibleOwner, Optional<Event>> events) {
+        var changed = new TreeMap<ResourceId, ResourceStatus>();
+        state.resources().forEach((id, status) -> {
+            var next = status.owners().isEmpty() ? status : after(status, owner -> events.apply(id, owner));
+            if (!next.owners().equals(status.owners())) {
+                changed.put(id, next);
+            }
+        });
+        return changed.isEmpty()
+                ? state
+                : state.withResources(Frozen.shared(state.resources()).plusAll(changed));
     }
 }

@@ -90,14 +90,15 @@ public final class Presences {
      * voters have listened for the old boot before they let the new one join.
      */
     private static ClusterState over(ClusterState state, NodeStatus known, Command.NodeJoined joined) {
-        var after = Graces.renewed(gone(state, joined.node(), known.incarnation()), joined.node());
+        var after = Owners.after(gone(state, joined.node(), known.incarnation()), Owners.on(joined.node()),
+                new OwnerMachine.Rejoined());
         if (RuleChange.EVIDENCE.isInForce(state)) {
             after = joined.traits().boot().hasOtherIdThan(known.traits().boot())
                     ? FormerOwners.noted(after, joined.node())
                     : Plugs.afterJoin(after, known, joined);
         }
         return joined.traits().boot().differsFrom(known.traits().boot())
-                ? Owners.rebooted(after, joined.node())
+                ? Owners.after(after, Owners.on(joined.node()), new OwnerMachine.Rebooted())
                 : after;
     }
 
@@ -208,7 +209,8 @@ public final class Presences {
 
     /** The node is certainly off, so it owns nothing. */
     public static ClusterState fenced(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
-        var after = Owners.without(gone(state, node, known.incarnation()), node).with(node,
+        var after = Owners.fenced(gone(state, node, known.incarnation()), node, known.incarnation()).with(
+                node,
                 known.withPresence(Presence.FENCED, fencing.at(), state.position().index()));
         return noted(after, fencing);
     }
@@ -218,12 +220,14 @@ public final class Presences {
      * when the migration has ended.
      */
     static ClusterState powerCycled(ClusterState state, NodeName node, NodeStatus known, Fencing fencing) {
-        return noted(Owners.rebooted(gone(state, node, known.incarnation()), node).with(node,
+        var after = Owners.after(gone(state, node, known.incarnation()), Owners.on(node),
+                new OwnerMachine.Rebooted());
+        return noted(after.with(node,
                 known.withPresence(Presence.LOST, fencing.at(), state.position().index())), fencing);
     }
 
     /**
-     * With graces, a node's last success outlasts the history: a node that was cut off from its storage is
+     * A node's last success outlasts the history: a node that was cut off from its storage is
      * not unfenced before it has rebooted.
      */
     public static ClusterState noted(ClusterState state, Fencing fencing) {
@@ -238,8 +242,9 @@ public final class Presences {
 
     /** Ends an incarnation. Its actions are abandoned, and its resource histories are dropped. */
     private static ClusterState gone(ClusterState state, NodeName node, Incarnation incarnation) {
-        var after = Owners.lost(state, node, incarnation, state.position().index());
-        after = Owners.everywhere(after, status -> Requests.withoutMovesTo(status.without(node), node));
+        var after = Owners.after(state, owner -> owner.is(node, incarnation),
+                new OwnerMachine.Lost(state.position().index()));
+        after = after.withEachResource(status -> Requests.withoutMovesTo(status.without(node), node));
         var progress = after.progress();
         for (var action : progress.transition().actions()) {
             if (!progress.hasEnded(action) && action.work().isFor(node, incarnation)) {

@@ -3,7 +3,7 @@ package org.quorate.state.ownership;
 import static org.quorate.model.text.Durations.longer;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -17,6 +17,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.RuleChange;
+import org.quorate.state.Wait;
 import org.quorate.state.work.Work.Run;
 
 /** Computes how long a takeover must wait for a possible owner (docs/design/leases.md). */
@@ -25,10 +26,10 @@ public final class TakeoverWaits {
     private TakeoverWaits() {}
 
     /** The wait is endless if nodes keep their resources without quorum, unless fencing is disabled. */
-    static Duration takeoverWait(ClusterState state) {
+    static Wait takeoverWait(ClusterState state) {
         return isKept(state) && OptionCatalog.isOn(state.configuration(), "fencing-enabled")
-                ? PossibleOwner.FOR_EVER
-                : Owners.timings(state.configuration()).takeoverWait();
+                ? Wait.endless()
+                : Wait.of(Owners.timings(state.configuration()).takeoverWait());
     }
 
     private static boolean isKept(ClusterState state) {
@@ -38,19 +39,17 @@ public final class TakeoverWaits {
     }
 
     /** The wait is endless for an at-least-one resource, because neither lease nor guardian ends it. */
-    public static Duration takeoverWait(ClusterState state, ResourceId resource) {
-        return Claims.isExclusive(state, resource) ? takeoverWait(state) : PossibleOwner.FOR_EVER;
+    public static Wait takeoverWait(ClusterState state, ResourceId resource) {
+        return Claims.isExclusive(state, resource) ? takeoverWait(state) : Wait.endless();
     }
 
-    /**
-     * The wait for an incarnation that found a resource running. It may still use any timing since it joined.
-     */
-    public static Duration holdOf(ClusterState state, Run run) {
+    /** Without graces, an incarnation that has found a resource may use any timing since it joined. */
+    static Wait holdOf(ClusterState state, Run run) {
         var now = takeoverWait(state, run.resource());
         var node = state.nodes().get(run.node());
         var has = state.resource(run.resource()).owners().stream()
                 .anyMatch(owner -> owner.is(run.node(), run.incarnation()));
-        return node == null || has ? now : longer(now, node.longestHold());
+        return node == null || has ? now : now.orLonger(node.longestHold());
     }
 
     /**
@@ -59,17 +58,14 @@ public final class TakeoverWaits {
      * For the same reason a change of exclusivity makes the wait endless.
      */
     public static ClusterState reconfigured(ClusterState before, ClusterState after) {
-        var changed = new TreeMap<>(after.resources());
-        changed.replaceAll((id, status) -> isClaimedOtherwise(before, after, id)
-                ? status.withOwners(List.of())
-                : status.withOwners(status.owners().stream()
-                        .map(owner -> owner.waiting(
-                                longer(owner.takeoverWait(), wait(before, after, id, owner))))
-                        .toList()));
-        var hold = addsAtMostOne(before, after) ? PossibleOwner.FOR_EVER : takeoverWait(after);
+        var changed = Owners.after(after, (id, owner) -> Optional.of(isClaimedOtherwise(before, after, id)
+                ? new OwnerMachine.Unclaimed()
+                : new OwnerMachine.WaitChanged(
+                        owner.takeoverWait().orLonger(wait(before, after, id, owner)))));
+        var hold = addsAtMostOne(before, after) ? Wait.endless() : takeoverWait(after);
         var nodes = new TreeMap<>(after.nodes());
         nodes.replaceAll((_, node) -> node.isMember() ? node.holdingUpTo(hold) : node);
-        return after.withResources(changed).withNodes(nodes);
+        return changed.withNodes(nodes);
     }
 
     /**
@@ -81,19 +77,27 @@ public final class TakeoverWaits {
                 && Claim.of(before.configuration(), id) != Claim.of(after.configuration(), id);
     }
 
-    private static Duration wait(ClusterState before, ClusterState after, ResourceId id,
+    private static Wait wait(ClusterState before, ClusterState after, ResourceId id,
             PossibleOwner owner) {
         var wait = takeoverWait(after);
         if (owner.isLost()) {
-            return isKept(before) && wait.equals(PossibleOwner.FOR_EVER) ? wait : Duration.ZERO;
+            return isKept(before) && wait.isEndless() ? wait : owner.takeoverWait();
         }
         if (Claims.isExclusive(before, id) != Claims.isExclusive(after, id)) {
-            return PossibleOwner.FOR_EVER;
+            return Wait.endless();
         }
         var node = after.nodes().get(owner.node());
         return node != null && node.presence() == NodeStatus.Presence.RESTARTING
-                ? owner.takeoverWait().plus(longer(Duration.ZERO, wait.minus(takeoverWait(before))))
+                ? owner.takeoverWait().plus(growth(takeoverWait(before), wait))
                 : wait;
+    }
+
+    private static Wait growth(Wait before, Wait after) {
+        return switch (before) {
+            case Wait.Endless _ -> Wait.of(Duration.ZERO);
+            case Wait.For(var length) -> after.limit()
+                    .map(limit -> Wait.of(longer(Duration.ZERO, limit.minus(length)))).orElse(Wait.endless());
+        };
     }
 
     /** Whether any resource has become at-most-one. */
@@ -105,11 +109,9 @@ public final class TakeoverWaits {
     /** Extends the waits for all resources of that incarnation by the window. */
     static ClusterState prolonged(ClusterState state, NodeName node, Incarnation incarnation,
             Duration window) {
-        var more = Timings.withDrift(window);
-        return Owners.everywhere(state, status -> status.withOwners(status.owners().stream()
-                .map(owner -> owner.is(node, incarnation) && !owner.isLost()
-                        ? owner.waiting(owner.takeoverWait().plus(more))
-                        : owner)
-                .toList()));
+        var more = Wait.of(Timings.withDrift(window));
+        return Owners.after(state, (_, owner) -> owner.is(node, incarnation)
+                ? Optional.of(new OwnerMachine.WaitChanged(owner.takeoverWait().plus(more)))
+                : Optional.empty());
     }
 }

@@ -1,30 +1,24 @@
 package org.quorate.state.ownership;
 
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
-import org.quorate.model.text.Durations;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Frozen;
-import org.quorate.state.Guard;
 import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Presence;
-import org.quorate.state.OwnerTerms;
-import org.quorate.state.PossibleOwner;
-import org.quorate.state.ResourceStatus;
 import org.quorate.state.RuleChange;
+import org.quorate.state.WatchdogKind;
 import org.quorate.state.work.Work.Run;
 
 /**
- * Keeps the owners' terms up to date in a cluster with graces (docs/design/terms.md). Terms grow with the
+ * Keeps the owners' terms up to date  (docs/design/terms.md). Terms grow with the
  * entry that asks for it, shrink only with the owner's own entry, and stay as they are once it is lost.
  */
 public final class TermsChanges {
@@ -38,9 +32,9 @@ public final class TermsChanges {
             return state;
         }
         var rule = new TermsRule(state, at);
-        return changed(state, (id, owner) -> owner.isLost()
-                ? owner
-                : owner.on(owner.terms().offering(rule.of(id, owner.node(), owner.terms().newest()),
+        return Owners.after(state, (id, owner) -> owner.isLost()
+                ? Optional.empty()
+                : Optional.of(new OwnerMachine.TermsOffered(rule.of(id, owner.node(), owner.terms().newest()),
                         !Claims.isExclusive(state, id), state.position().index())));
     }
 
@@ -65,27 +59,20 @@ public final class TermsChanges {
                 || !node.incarnation().equals(taken.incarnation())) {
             return Applied.duplicate(before);
         }
-        var state = reviewed(changed(before,
-                (id, owner) -> owner.is(taken.node(), taken.incarnation()) && taken.unguarded().contains(id)
-                        && owner.isolation() != Isolation.ARRIVING
-                                ? UnprovedKills.reported(before, node, owner, taken.basedOn())
-                                : owner),
-                taken.at());
-        var open = unconfirmed(state, taken.node());
-        return Applied.noted(changed(state,
-                (id, owner) -> owner.is(taken.node(), taken.incarnation()) && open.contains(id)
-                        && owner.terms().changedAt() <= taken.basedOn()
-                                ? confirmed(state, id, owner)
-                                : owner));
+        boolean hasTrustedWatchdog = RuleChange.EVIDENCE.isInForce(before)
+                && Owners.isolationOf(before, node) == Isolation.WATCHDOG
+                && node.traits().watchdog() != WatchdogKind.VIRTUAL;
+        var state = reviewed(told(before, taken, taken.unguarded(),
+                _ -> new OwnerMachine.Unguarded(taken.basedOn(), hasTrustedWatchdog)), taken.at());
+        return Applied.noted(told(state, taken, unconfirmed(state, taken.node()),
+                id -> new OwnerMachine.TermsConfirmed(taken.basedOn(), !Claims.isExclusive(state, id))));
     }
 
-    /** The owner has armed its watchdog, if the terms need it. */
-    private static PossibleOwner confirmed(ClusterState state, ResourceId id, PossibleOwner owner) {
-        var terms = owner.terms().newest().orElseThrow();
-        var after = owner.on(OwnerTerms.agreed(terms, !Claims.isExclusive(state, id)));
-        return terms.guard() == Guard.WATCHDOG && owner.isolation() == Isolation.GUARDIAN
-                ? after.isolatedBy(Isolation.WATCHDOG)
-                : after;
+    private static ClusterState told(ClusterState state, Command.TermsTaken by, Collection<ResourceId> about,
+            Function<ResourceId, OwnerMachine.Event> event) {
+        return Owners.after(state, (id, owner) -> owner.is(by.node(), by.incarnation()) && about.contains(id)
+                ? Optional.of(event.apply(id))
+                : Optional.empty());
     }
 
     /**
@@ -121,7 +108,8 @@ public final class TermsChanges {
     public static SortedSet<NodeName> awaited(ClusterState state, long index) {
         var nodes = awaited(state);
         nodes.removeIf(node -> state.resources().values().stream().flatMap(status -> status.owners().stream())
-                .noneMatch(owner -> owner.node().equals(node) && owner.terms().changedAt() == index));
+                .noneMatch(owner -> owner.node().equals(node)
+                        && owner.terms().changedAt().equals(Optional.of(index))));
         return nodes;
     }
 
@@ -129,55 +117,5 @@ public final class TermsChanges {
         return state.progress().transition().with(id).stream()
                 .anyMatch(action -> action.work() instanceof Run run && run.node().equals(node)
                         && !state.progress().hasEnded(action) && Claims.isMadeBy(state, run));
-    }
-
-    /**
-     * The owner that a node becomes when it finds a resource running. Until it confirms new terms it obeys
-     * those of its last incarnation, timed by any lease since it joined. If there are none, it obeys none.
-     */
-    public static PossibleOwner found(ClusterState state, Run run, PossibleOwner owner) {
-        var earlier = state.resource(run.resource()).owners().stream()
-                .filter(known -> known.node().equals(run.node())).toList();
-        var node = state.nodes().get(run.node());
-        if (earlier.isEmpty() || node == null) {
-            return owner.waiting(PossibleOwner.FOR_EVER)
-                    .isolatedBy(weaker(Isolation.GUARDIAN, owner.isolation()));
-        }
-        var last = earlier.stream().max(Comparator.comparing(PossibleOwner::incarnation)).orElseThrow();
-        var isolation = weaker(last.isolation(), owner.isolation());
-        if (last.incarnation().equals(run.incarnation())) {
-            return owner.on(last.terms()).isolatedBy(isolation);
-        }
-        var wait = earlier.stream().map(PossibleOwner::takeoverWait).reduce(Duration.ZERO,
-                Durations::longer);
-        var heir = owner.on(last.terms().inherited(wait.plus(node.longestHold()), state.position().index()))
-                .isolatedBy(isolation);
-        return Claims.isExclusive(state, run.resource()) ? heir : Graces.unforfeited(state, heir);
-    }
-
-    /** A resource that has arrived is covered by the guardian, and by a watchdog once that is confirmed. */
-    private static Isolation weaker(Isolation earlier, Isolation now) {
-        if (earlier == Isolation.RESET) {
-            return now == Isolation.WATCHDOG ? earlier : Isolation.NONE;
-        }
-        var was = earlier == Isolation.ARRIVING ? Isolation.GUARDIAN : earlier;
-        return was.compareTo(now) < 0 ? was : now;
-    }
-
-    /** Changes owners, and shares what stays the same. */
-    static ClusterState changed(ClusterState state,
-            BiFunction<ResourceId, PossibleOwner, PossibleOwner> change) {
-        var changed = new TreeMap<ResourceId, ResourceStatus>();
-        state.resources().forEach((id, status) -> {
-            if (!status.owners().isEmpty()) {
-                var owners = status.owners().stream().map(owner -> change.apply(id, owner)).toList();
-                if (!owners.equals(status.owners())) {
-                    changed.put(id, status.withOwners(owners));
-                }
-            }
-        });
-        return changed.isEmpty()
-                ? state
-                : state.withResources(Frozen.shared(state.resources()).plusAll(changed));
     }
 }

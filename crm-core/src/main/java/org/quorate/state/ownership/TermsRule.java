@@ -26,6 +26,7 @@ import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
+import org.quorate.state.Wait;
 
 /**
  * Computes the terms that a state asks for (docs/design/terms.md). They become part of the state, so a
@@ -157,7 +158,8 @@ public final class TermsRule {
 
     private boolean needsReset(ResourceId id, NodeName node) {
         return state.resource(id).owners().stream()
-                .anyMatch(owner -> owner.node().equals(node) && owner.isolation() == Isolation.RESET);
+                .anyMatch(owner -> owner.node().equals(node)
+                        && owner.isProtectedBy(PossibleOwner.Protection.RESET));
     }
 
     /** What the node can do, unless it has found that this instance would escape it. */
@@ -165,9 +167,10 @@ public final class TermsRule {
         var status = state.nodes().get(node);
         return status == null || state.resource(id).owners().stream()
                 .anyMatch(
-                        owner -> owner.is(node, status.incarnation()) && owner.isolation() == Isolation.NONE)
-                                ? Isolation.NONE
-                                : Owners.isolationOf(state, status);
+                        owner -> owner.is(node, status.incarnation())
+                                && owner.isProtectedBy(PossibleOwner.Protection.NONE))
+                                        ? Isolation.NONE
+                                        : Owners.isolationOf(state, status);
     }
 
     private Terms priced(ResourceId id, NodeName node, Guard guard, Duration grace, Duration stopTime) {
@@ -179,9 +182,9 @@ public final class TermsRule {
         if (status != null && status.presence() == Presence.RESTARTING) {
             more = more.plus(Command.NodeRestarting.WINDOW);
         }
-        var wait = TakeoverWaits.takeoverWait(state, id).plus(Timings.withDrift(more));
-        boolean isEndless = isPair || guard == Guard.FENCING || guard == Guard.UNMANAGED
-                || wait.compareTo(PossibleOwner.FOR_EVER) > 0;
-        return new Terms(guard, grace, stopTime, isEndless ? PossibleOwner.FOR_EVER : wait);
+        boolean isEndless = isPair || guard == Guard.FENCING || guard == Guard.UNMANAGED;
+        return new Terms(guard, grace, stopTime, isEndless
+                ? Wait.endless()
+                : TakeoverWaits.takeoverWait(state, id).plus(Wait.of(Timings.withDrift(more))));
     }
 }

@@ -24,6 +24,7 @@ import org.quorate.node.isolation.HoldMachine.Next;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
 import org.quorate.state.Terms;
+import org.quorate.state.Wait;
 
 /** Holds the machine to its table in the manual, and to the rules that no input may break. */
 class HoldMachineTest {
@@ -76,7 +77,7 @@ class HoldMachineTest {
 
     private static HoldTerms terms(Guard guard, Holding holding) {
         return new HoldTerms(guard, holding,
-                TIMES.of(new Terms(guard, Duration.ZERO, Duration.ZERO, Duration.ZERO),
+                TIMES.of(new Terms(guard, Duration.ZERO, Duration.ZERO, Wait.endless()),
                         Duration.ofSeconds(1)));
     }
 

@@ -43,7 +43,8 @@ class AdoptionTest {
         assertThat(story.adopt(fresh(start("n1", 1, "db")))).isInstanceOf(Outcome.Accepted.class);
 
         assertThat(story.owners("db")).isEqualTo("n1#1");
-        assertThat(story.resource("db").owners().getFirst().takeoverWait()).isEqualTo(Duration.ofMillis(515));
+        assertThat(story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow())
+                .isEqualTo(Duration.ofMillis(515));
     }
 
     @Test
@@ -258,12 +259,12 @@ class AdoptionTest {
         story.started("n1", 1, "db");
 
         story.apply(story.edit(property("failure-detection", "2s")));
-        assertThat(story.resource("db").owners().getFirst().takeoverWait())
+        assertThat(story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow())
                 .isEqualTo(Duration.ofMillis(2060));
 
         story.apply(story.edit(property("failure-detection", "500ms")));
         story.started("n1", 1, "db");
-        assertThat(story.resource("db").owners().getFirst().takeoverWait())
+        assertThat(story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow())
                 .isEqualTo(Duration.ofMillis(2060));
     }
 

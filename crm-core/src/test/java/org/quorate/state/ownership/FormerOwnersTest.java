@@ -55,7 +55,7 @@ class FormerOwnersTest {
         assertThat(story.resource("web").owners()).isEmpty();
         assertThat(awaitedBy("n2", 2)).isEqualTo(awaitedBy("n1", 1)).singleElement().satisfies(owner -> {
             assertThat(owner.is(n("n2"), i(1)) && owner.isLost()).isTrue();
-            assertThat(owner.takeoverWait()).isGreaterThan(Duration.ofSeconds(30));
+            assertThat(owner.takeoverWait().limit().orElseThrow()).isGreaterThan(Duration.ofSeconds(30));
         });
         assertThat(StateCodec.decode(StateCodec.encode(story.state())).state()).isEqualTo(story.state());
     }
@@ -80,7 +80,7 @@ class FormerOwnersTest {
 
         assertThat(awaitedBy("n1", 1)).singleElement().satisfies(owner -> {
             assertThat(owner.incarnation()).isEqualTo(i(2));
-            assertThat(owner.takeoverWait()).isGreaterThan(Duration.ofSeconds(30));
+            assertThat(owner.takeoverWait().limit().orElseThrow()).isGreaterThan(Duration.ofSeconds(30));
         });
     }
 

@@ -37,7 +37,7 @@ class FoundDetectionTest {
     void aTakeoverWaitsForTheLongerLeaseAtOnce() {
         story.started("n1", 1, "db").apply(stalls("n2", 4000));
 
-        assertThat(story.owner("db", "n1").takeoverWait())
+        assertThat(story.owner("db", "n1").takeoverWait().limit().orElseThrow())
                 .isGreaterThanOrEqualTo(Timings.from(Duration.ofSeconds(4)).takeoverWait());
     }
 

@@ -34,6 +34,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
 import org.quorate.state.Terms;
+import org.quorate.state.Wait;
 import org.quorate.state.work.Work;
 
 /** The terms of owners in a cluster with graces, and what the DC does within a grace. */
@@ -72,7 +73,7 @@ class GracesTest {
         story.configure(primitive("db", name, value)).started("n1", 1, "db");
 
         assertThat(terms("db")).isEqualTo(new Terms(guard, Duration.ofSeconds(grace), Duration.ZERO,
-                waitMs < 0 ? PossibleOwner.FOR_EVER : Duration.ofMillis(waitMs)));
+                waitMs < 0 ? Wait.endless() : Wait.of(Duration.ofMillis(waitMs))));
         assertThat(TermsChanges.awaited(story.state())).isEmpty();
     }
 
@@ -85,7 +86,7 @@ class GracesTest {
 
         assertThat(terms("db"))
                 .isEqualTo(new Terms(Guard.WATCHDOG, Duration.ofSeconds(5), Duration.ofSeconds(5),
-                        Duration.ofMillis(13_390)));
+                        Wait.of(Duration.ofMillis(13_390))));
     }
 
     @Test
@@ -120,7 +121,7 @@ class GracesTest {
         assertThat(owner("db").requiresFencing()).isTrue();
         confirm(index());
 
-        assertThat(owner("db").takeoverWait()).isEqualTo(PLAIN);
+        assertThat(owner("db").takeoverWait().limit().orElseThrow()).isEqualTo(PLAIN);
     }
 
     @Test
@@ -130,7 +131,7 @@ class GracesTest {
         story.configure(primitive("db", "grace", "1min"));
 
         assertThat(terms("db").grace()).isZero();
-        assertThat(owner("db").takeoverWait()).isEqualTo(PLAIN);
+        assertThat(owner("db").takeoverWait().limit().orElseThrow()).isEqualTo(PLAIN);
     }
 
     @Test
@@ -152,7 +153,7 @@ class GracesTest {
 
         confirm(index());
 
-        assertThat(owner("db").takeoverWait()).isEqualTo(PLAIN);
+        assertThat(owner("db").takeoverWait().limit().orElseThrow()).isEqualTo(PLAIN);
     }
 
     @Test

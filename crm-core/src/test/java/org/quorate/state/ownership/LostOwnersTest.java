@@ -21,9 +21,9 @@ import org.quorate.model.DataPosition;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.RuleChange;
 import org.quorate.state.Story;
+import org.quorate.state.Wait;
 
 /** What a lost node keeps, and what the voters are told of it. */
 class LostOwnersTest {
@@ -127,7 +127,8 @@ class LostOwnersTest {
                 .crm("property failure-detection=1s")
                 .started("n2", 1, "db");
 
-        assertThat(TakeoverWaits.holdOf(old.state(), probe("n1", 1, "db"))).hasMillis(2060);
+        assertThat(TakeoverWaits.holdOf(old.state(), probe("n1", 1, "db")))
+                .isEqualTo(Wait.of(Duration.ofMillis(2060)));
     }
 
     @Test
@@ -135,7 +136,7 @@ class LostOwnersTest {
         assertThat(FeatureLevel.allowsActions(graced(RuleChange.GRACES))).isTrue();
         assertThat(TakeoverWaits
                 .takeoverWait(atLevel(RuleChange.CLONES).crm("property no-quorum-policy=fence").state()))
-                .isEqualTo(PossibleOwner.FOR_EVER);
+                .isEqualTo(Wait.endless());
         assertThat(Pairs.areDue(graced(RuleChange.PAIRS), Story.PAIR)).isTrue();
         assertThat(Allowances.toAskFor(graced(RuleChange.ALLOWANCES), n("n1"), Duration.ofSeconds(1)))
                 .isPresent();

@@ -25,7 +25,9 @@ import org.quorate.state.Fencing;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.NodeStatus.Presence;
 import org.quorate.state.Outcome;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress.Ending;
+import org.quorate.state.Silence;
 import org.quorate.state.Story;
 
 /** Tests nodes that join, leave, or are lost, fenced or confirmed dead. */
@@ -124,8 +126,8 @@ class PresenceTest {
 
         assertThat(presence("n1")).isEqualTo(Presence.LOST);
         assertThat(story.owners("db")).isEqualTo("n1#1(lost)");
-        assertThat(story.resource("db").owners().getFirst().lostAt())
-                .isEqualTo(story.state().position().index());
+        assertThat(story.resource("db").owners().getFirst().standing()).isEqualTo(
+                new PossibleOwner.Standing.Lost(story.state().position().index(), Silence.justBegun()));
         assertThat(story.resource("db").nodes()).isEmpty();
     }
 
@@ -228,12 +230,12 @@ class PresenceTest {
     @Test
     void aTakeoverAlsoWaitsForTheRestartWindow() {
         story.started("n1", 1, "db");
-        var before = story.resource("db").owners().getFirst().takeoverWait();
+        var before = story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow();
 
         story.apply(new Command.NodeRestarting(n("n1"), i(1), Duration.ofSeconds(60), NOON));
 
         assertThat(story.state().nodes().get(n("n1"))).matches(NodeStatus::isMember);
-        assertThat(story.resource("db").owners().getFirst().takeoverWait())
+        assertThat(story.resource("db").owners().getFirst().takeoverWait().limit().orElseThrow())
                 .isEqualTo(before.plus(Duration.ofMillis(61_800)));
         assertThat(story.adopt(fresh(start("n1", 1, "web")))).isInstanceOf(Outcome.Refused.class);
     }

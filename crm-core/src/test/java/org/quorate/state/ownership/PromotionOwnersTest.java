@@ -87,7 +87,7 @@ class PromotionOwnersTest {
         story.adopt(fresh(start("n3", 1, "db:0")), fresh(promote("n3", 1, "db:0"), 1));
 
         assertThat(story.owner("db:0", "n3").grantedBy()).isEqualTo(story.action(1).id());
-        assertThat(story.owner("db:0", "n3").promotion()).map(PossibleOwner.Promotion::by)
+        assertThat(story.owner("db:0", "n3").promotion()).map(PossibleOwner.Grant::by)
                 .hasValue(story.action(2).id());
         assertThat(story.owner("db:0", "n1").promotion()).isEmpty();
     }
@@ -120,7 +120,7 @@ class PromotionOwnersTest {
         var earlier = story.action(1).id();
         story.adopt(fresh(promote("n2", 1, "db:1")));
 
-        assertThat(Owners.withoutClearedPromotions(story.state(), promote("n2", 1, "db:1"), earlier))
+        assertThat(Owners.promotionsTakenOver(story.state(), promote("n2", 1, "db:1"), earlier))
                 .isEqualTo(story.state());
     }
 

@@ -13,7 +13,6 @@ import static org.quorate.state.Story.stop;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,12 +20,11 @@ import org.quorate.model.ResourceId;
 import org.quorate.rules.EffectiveAttributes;
 import org.quorate.state.Command;
 import org.quorate.state.Guard;
-import org.quorate.state.NodeStatus.Isolation;
 import org.quorate.state.OwnerTerms;
-import org.quorate.state.PossibleOwner;
 import org.quorate.state.Story;
 import org.quorate.state.Terms;
 import org.quorate.state.VoterChange;
+import org.quorate.state.Wait;
 import org.quorate.state.Warrant;
 
 /** When the terms of an owner change, and what it takes to confirm them. */
@@ -79,13 +77,15 @@ class TermsChangesTest {
             "1, 0, true, false, 7", "9, 3, false, false, 3", "9, 3, false, true, 7", "9, 3, true, true, 3"})
     void theSameTermsAreOfferedAgainOnlyIfTheOthersSideCouldChange(long waitSeconds, long changedAt,
             boolean wasUnbound, boolean isUnbound, long expected) {
-        var wanted = new Terms(Guard.STOP, Duration.ZERO, Duration.ZERO, Duration.ofSeconds(1));
-        var known = new OwnerTerms(Duration.ofSeconds(waitSeconds), Duration.ZERO, wasUnbound,
-                Optional.of(wanted), changedAt, Duration.ZERO, false);
+        var wanted = new Terms(Guard.STOP, Duration.ZERO, Duration.ZERO, Wait.of(Duration.ofSeconds(1)));
+        var known = new OwnerTerms(Wait.of(Duration.ofSeconds(waitSeconds)), Duration.ZERO, wasUnbound,
+                changedAt == 0
+                        ? new OwnerTerms.Agreement.Confirmed(wanted)
+                        : new OwnerTerms.Agreement.Offered(wanted, changedAt));
 
         var offered = known.offering(wanted, isUnbound, 7);
 
-        assertThat(offered.changedAt()).isEqualTo(expected);
+        assertThat(offered.changedAt().orElse(0L)).isEqualTo(expected);
         assertThat(offered.wasUnbound()).isEqualTo(wasUnbound || isUnbound);
     }
 
@@ -121,7 +121,8 @@ class TermsChangesTest {
 
         story.apply(new Command.NodeRestarting(n("n1"), i(1), Command.NodeRestarting.WINDOW, NOON));
 
-        assertThat(newest().takeoverWait()).isGreaterThan(Command.NodeRestarting.WINDOW);
+        assertThat(newest().takeoverWait().limit().orElseThrow())
+                .isGreaterThan(Command.NodeRestarting.WINDOW);
     }
 
     @Test
@@ -151,7 +152,7 @@ class TermsChangesTest {
         story.crm("property no-quorum-policy=fence").started("n1", 1, "db");
 
         assertThat(newest().guard()).isEqualTo(Guard.FENCING);
-        assertThat(TakeoverWaits.takeoverWait(story.state())).isEqualTo(PossibleOwner.FOR_EVER);
+        assertThat(TakeoverWaits.takeoverWait(story.state())).isEqualTo(Wait.endless());
     }
 
     @Test
@@ -161,11 +162,11 @@ class TermsChangesTest {
         story.ran(probe("n1", 2, "db"), 0);
         // The first confirmation only makes the log offer terms.
         confirm();
-        assertThat(story.owner("db", "n1").isolation()).isEqualTo(Isolation.GUARDIAN);
+        assertThat(story.owner("db", "n1").isolationWord()).isEqualTo("guardian");
 
         confirm();
 
-        assertThat(story.owner("db", "n1").isolation()).isEqualTo(Isolation.WATCHDOG);
+        assertThat(story.owner("db", "n1").isolationWord()).isEqualTo("watchdog");
     }
 
     @Test
@@ -183,7 +184,7 @@ class TermsChangesTest {
 
         story.ran(probe("n1", 2, "db"), 0);
 
-        assertThat(story.owner("db", "n1").isolation()).isEqualTo(Isolation.NONE);
+        assertThat(story.owner("db", "n1").isolationWord()).isEqualTo("none");
     }
 
     @Test
@@ -221,16 +222,17 @@ class TermsChangesTest {
 
         story.adopt(fresh(stop("n1", 1, "db")), fresh(start("n1", 1, "db"), 1));
 
-        assertThat(terms()).isEqualTo(OwnerTerms.waiting(PossibleOwner.FOR_EVER));
+        assertThat(terms()).isEqualTo(OwnerTerms.UNPROVED);
     }
 
     @Test
     void aFurtherGrantLeavesTheTermsAsTheyAre() {
         var known = story.started("n1", 1, "db").owner("db", "n1");
 
-        var renewed = Owners.granted(story.resource("db"), known.waiting(Duration.ofHours(1)));
+        var renewed = OwnerMachine.next(known, new OwnerMachine.Granted(known.grant(), known.instance(),
+                known.terms().withWait(Wait.of(Duration.ofHours(1)))));
 
-        assertThat(renewed.owners()).containsExactly(known);
+        assertThat(renewed).contains(known);
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -52,21 +53,22 @@ class SnapshotsTest {
     }
 
     @Test
-    void anAbandonedSnapshotLeavesNoWriterAndNoFile() {
+    void anAbandonedSnapshotLeavesNoWriterAndNoFile() throws InterruptedException {
         snapshots.abandon();
 
         assertNothingIsLeft();
     }
 
     @Test
-    void aReceivedSnapshotEndsTheOneOfTheOldState() throws IOException {
+    void aReceivedSnapshotEndsTheOneOfTheOldState() throws IOException, InterruptedException {
         snapshots.replaced();
 
         assertNothingIsLeft();
     }
 
-    private void assertNothingIsLeft() {
-        assertThat(writer.join().isAlive()).isFalse();
+    private void assertNothingIsLeft() throws InterruptedException {
         assertThat(storage.getStorageDir().getStateMachineDir()).isEmptyDirectory();
+        // A thread lives for a moment after its last statement.
+        assertThat(writer.join().join(Duration.ofSeconds(30))).isTrue();
     }
 }

@@ -11,7 +11,7 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.NodeStatus;
-import org.quorate.state.NodeStatus.Isolation;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.work.Work;
 
 /**
@@ -81,7 +81,7 @@ public record Promise(long grace, long runs, long lives, long stops) {
                 && (machine.services().hasEscaped(resource)
                         || state.resource(resource).owners().stream().anyMatch(
                                 owner -> owner.node().equals(machine.name())
-                                        && owner.isolation() == Isolation.RESET));
+                                        && owner.isProtectedBy(PossibleOwner.Protection.RESET)));
     }
 
     /** Whether at most two data nodes vote under the rules of a pair, and one is not alone for good. */

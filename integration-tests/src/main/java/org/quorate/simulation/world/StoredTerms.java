@@ -6,7 +6,6 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
-import org.quorate.state.NodeStatus;
 import org.quorate.state.PossibleOwner;
 import org.quorate.state.Terms;
 
@@ -20,15 +19,16 @@ public final class StoredTerms {
         var owners = state.resource(resource).owners().stream().filter(owner -> owner.node().equals(node))
                 .toList();
         return owners.stream().allMatch(StoredTerms::endsByItself)
-                ? owners.stream().map(PossibleOwner::takeoverWait).max(Duration::compareTo)
+                ? owners.stream().flatMap(owner -> owner.takeoverWait().limit().stream())
+                        .max(Duration::compareTo)
                 : Optional.empty();
     }
 
     private static boolean endsByItself(PossibleOwner owner) {
         return !owner.requiresFencing() && owner.terms().newest().map(Terms::guard)
                 .filter(guard -> guard == Guard.WATCHDOG
-                        ? owner.isolation() == NodeStatus.Isolation.WATCHDOG
-                                || owner.isolation() == NodeStatus.Isolation.RESET
+                        ? owner.isProtectedBy(PossibleOwner.Protection.WATCHDOG)
+                                || owner.isProtectedBy(PossibleOwner.Protection.RESET)
                         : guard.hasDeadline() && !owner.terms().isUnconfirmed())
                 .isPresent();
     }

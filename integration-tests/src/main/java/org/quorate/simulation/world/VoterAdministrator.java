@@ -14,6 +14,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus.Kind;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Voter;
 import org.quorate.state.VoterChange;
 
@@ -172,7 +173,9 @@ public final class VoterAdministrator {
                 entry -> entry.getValue().owners().stream()
                         .anyMatch(owner -> owner.node().equals(node) && !owner.requiresFencing()
                                 && entry.getValue().owners().stream()
-                                        .anyMatch(other -> other.grantedAt() > owner.lostAt())))
+                                        .anyMatch(other -> !(owner
+                                                .standing() instanceof PossibleOwner.Standing.Ended ended)
+                                                || other.grantedAt() > ended.at())))
                 .filter(entry -> MetaAttributes.exclusivity(newest.configuration(),
                         entry.getKey()) == Exclusivity.AT_MOST_ONE)
                 .toList();
