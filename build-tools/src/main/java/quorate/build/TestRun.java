@@ -103,6 +103,7 @@ final class TestRun {
     private List<String> command(Part part, Path times) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin/java").toString());
+        command.add("-ea"); // as Surefire does
         command.addAll(Settings.jvmFlags(root));
         command.add("-Dquorate.home=" + new Distribution(root).home());
         command.add("-Dbasedir=" + part.module());

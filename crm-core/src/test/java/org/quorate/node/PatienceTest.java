@@ -26,6 +26,7 @@ import org.quorate.node.isolation.Hold;
 import org.quorate.node.isolation.Hold.Stage;
 import org.quorate.state.Command;
 import org.quorate.state.OpRecord;
+import org.quorate.state.Silence;
 import org.quorate.state.Story;
 
 /** What a node with graces does without a lease. Killing ends {@code db}; {@code data} needs fencing. */
@@ -248,7 +249,7 @@ class PatienceTest {
         assertThat(node.live(Duration.ofMillis(600))).singleElement()
                 .isInstanceOfSatisfying(Command.SilenceNoted.class, noted -> {
                     assertThat(noted.node()).isEqualTo(n("n2"));
-                    assertThat(noted.silence()).isEqualTo(Duration.ofSeconds(5));
+                    assertThat(noted.silence()).isEqualTo(new Silence.Lasted(Duration.ofSeconds(5)));
                 });
     }
 }
