@@ -106,6 +106,7 @@ deb() { # PACKAGE ARCHITECTURE FIELD...
         mv "$tree/usr/lib/systemd" "$tree/lib"
         install -Dm644 "$here/lintian-overrides" "$tree/usr/share/lintian/overrides/quorate"
         echo /etc/default/quorate >"$tree/DEBIAN/conffiles"
+        install "$here/before-upgrade" "$tree/DEBIAN/preinst"
         script "$tree/DEBIAN/postinst" 'case $1:${2:-} in configure:) did=installed ;; *) did=upgraded ;; esac
 [ "$1" != configure ] || '$home'/lib/package-hook $did'
         script "$tree/DEBIAN/prerm" '[ "$1" != remove ] || '$home'/lib/package-hook removing'
@@ -138,6 +139,7 @@ rpm() { # PACKAGE ARCHITECTURE FIELD...
             "Summary: $(summary "$package" | sed 's/./\U&/')" "$@" %description
         description "$package"
         if [ "$package" = quorate ]; then
+            echo %pre && sed 1d "$here/before-upgrade"
             printf '%s\n' %post 'if [ "$1" = 1 ]; then did=installed; else did=upgraded; fi' "$home/lib/package-hook \$did" \
                 %preun '[ "$1" != 0 ] || '$home'/lib/package-hook removing' \
                 %files $home '%config(noreplace) /etc/default/quorate'

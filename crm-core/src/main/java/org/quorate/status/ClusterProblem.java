@@ -24,22 +24,39 @@ public record ClusterProblem(Kind kind, String text, String asFault) {
         /** The quorum lacks only a daemon that is starting. */
         AWAITS_DAEMON(Level.DEGRADED, Weight.FAULT),
         /** The telling daemon has no quorum yet, and all else that it says may be out of date. */
-        RESTARTED(Level.DEGRADED, Weight.FAULT), FENCE_DEVICE_DISPROVED(Level.CRITICAL,
-                Weight.FAULT), LOG_UNWRITABLE(Level.DEGRADED, Weight.FAULT), CRITICAL_LAPSE(Level.CRITICAL,
-                        Weight.FAULT), LAPSE(Level.DEGRADED, Weight.FAULT), CATCHING_UP(Level.DEGRADED,
-                                Weight.NO_FAULT), NODE_OFFLINE(Level.DEGRADED, Weight.FAULT),
+        RESTARTED(Level.DEGRADED, Weight.FAULT),
+        /** A device that the cluster relies on has called a running node off. */
+        FENCE_DEVICE_DISPROVED(Level.CRITICAL, Weight.FAULT),
+        /** The telling node cannot write its log. */
+        LOG_UNWRITABLE(Level.DEGRADED, Weight.FAULT),
+        /** No action runs before the last node is upgraded. */
+        AWAITS_UPGRADE(Level.CRITICAL, Weight.FAULT),
+        /** A {@link Lapse} during which nothing fails over. */
+        CRITICAL_LAPSE(Level.CRITICAL, Weight.FAULT),
+        /** Any other lapse that needs an operator. */
+        LAPSE(Level.DEGRADED, Weight.FAULT),
+        /** A node reads the entries that it has missed. */
+        CATCHING_UP(Level.DEGRADED, Weight.NO_FAULT),
+        /** A voter is no member. */
+        NODE_OFFLINE(Level.DEGRADED, Weight.FAULT),
         /** A member is offline because nobody hears it. A lapse tells of that too. */
         NODE_UNHEARD(Level.DEGRADED, Weight.FAULT),
         /** A node is in standby, or a node or the cluster is in maintenance. */
-        SET_ASIDE(Level.DEGRADED, Weight.NO_FAULT), RESOURCE_DOWN(Level.CRITICAL, Weight.FAULT),
+        SET_ASIDE(Level.DEGRADED, Weight.NO_FAULT), 
+        /** No instance of a service serves. */
+        RESOURCE_DOWN(Level.CRITICAL, Weight.FAULT),
         /** It has failed or is stopped, but another instance serves, or no client depends on the cluster. */
         RESOURCE_IMPAIRED(Level.DEGRADED, Weight.FAULT),
         /** It runs nowhere for certain, and may run somewhere. */
         RESOURCE_UNKNOWN(Level.DEGRADED, Weight.FAULT),
         /** It runs or rests as it should, but has failed before, has a warning, or is not watched. */
-        RESOURCE_DOUBTFUL(Level.DEGRADED, Weight.NO_FAULT), RESOURCE_GOING_DOWN(Level.DEGRADED,
-                Weight.NO_FAULT), NOT_PROMOTED(Level.CRITICAL,
-                        Weight.FAULT), RESOURCE_UNSAFE(Level.DEGRADED, Weight.FAULT),
+        RESOURCE_DOUBTFUL(Level.DEGRADED, Weight.NO_FAULT), 
+        /** It should run, and its stop or demotion has begun. */
+        RESOURCE_GOING_DOWN(Level.DEGRADED, Weight.NO_FAULT),
+        /** A promotable clone runs, and has no promoted instance. */
+        NOT_PROMOTED(Level.CRITICAL, Weight.FAULT),
+        /** Its data is in a danger that nobody has chosen. */
+        RESOURCE_UNSAFE(Level.DEGRADED, Weight.FAULT),
         /** The loss of one more node would stop a service. */
         EXPOSED(Level.DEGRADED, Weight.FAULT);
 

@@ -25,6 +25,9 @@ record ProblemSearch(ClusterStatus status) {
         if (remarks.caveats().contains(Caveat.LOG_UNWRITABLE)) {
             found.add(new ClusterProblem(Kind.LOG_UNWRITABLE, Caveat.LOG_UNWRITABLE.text()));
         }
+        if (remarks.caveats().contains(Caveat.AWAITS_UPGRADE)) {
+            found.add(new ClusterProblem(Kind.AWAITS_UPGRADE, Caveat.AWAITS_UPGRADE.text()));
+        }
         status.touch().lapses().forEach(lapse -> found.add(ofLapse(lapse)));
         status.offline().forEach(node -> found.add(ofAbsence(node)));
         setAside().forEach(what -> found.add(new ClusterProblem(Kind.SET_ASIDE, what)));

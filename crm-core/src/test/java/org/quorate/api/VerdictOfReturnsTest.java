@@ -19,6 +19,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Story;
 import org.quorate.status.Assessment;
 import org.quorate.status.Assessment.Level;
+import org.quorate.status.Caveat;
 import org.quorate.status.ClusterStatus;
 
 /** What n1 says while a daemon restarts or a node returns. */
@@ -60,6 +61,18 @@ class VerdictOfReturnsTest {
         control.hasJustRestarted = true;
 
         assertThat(Assessment.of(status()).level()).isEqualTo(Level.OK);
+    }
+
+    @Test
+    void aClusterThatRunsNoActionBeforeItsLastNodeIsUpgradedIsCritical() {
+        var story = Story.ofEarlier(1, 2);
+        story.delete("db");
+        story.apply(Story.joined("n1", 2, Story.TRAITS));
+        control.change(_ -> story.state());
+
+        assertThat(Assessment.of(status())).extracting(Assessment::level, Assessment::reasons)
+                .containsExactly(Level.CRITICAL, List.of(Caveat.AWAITS_UPGRADE.text()));
+        assertThat(status().remarks().notes()).anyMatch(note -> note.contains("start this version on n2,"));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class HouseRules {
                 PURE.keySet().stream().map(HouseRules::noClocks),
                 EDGES.entrySet().stream().map(entry -> edge(entry.getKey(), entry.getValue())),
                 Stream.of("api", "daemon", "executor", "model", "state").map(HouseRules::noCyclesWithin),
-                Stream.of(jackson(), zlib(), xml(), membershipAdapters(), noCycles(), isolation()))
+                Stream.of(jackson(), oldEntries(), zlib(), xml(), membershipAdapters(), noCycles(), isolation()))
                 .flatMap(rules -> rules).toList();
     }
 
@@ -119,6 +119,12 @@ final class HouseRules {
         return noClasses().that().resideOutsideOfPackage(ROOT + "codec..").should()
                 .dependOnClassesThat(resideInAnyPackage("tools.jackson..", "com.fasterxml.."))
                 .as("only codec imports Jackson");
+    }
+
+    private static ArchRule oldEntries() {
+        return noClasses().that().resideOutsideOfPackage(ROOT + "state..").and()
+                .doNotHaveSimpleName("StateCodec").should().dependOnClassesThat().haveSimpleName("RuleChange")
+                .as("only state knows the rules of old entries");
     }
 
     /** The daemon reads a {@code SavedFile} only before it has a lease. */

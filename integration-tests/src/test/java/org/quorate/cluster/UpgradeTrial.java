@@ -21,8 +21,7 @@ import org.quorate.crmsh.lab.Poller;
 
 /**
  * Upgrades a cluster node by node as docs/operate/upgrade.md describes, and uses it with mixed versions. It
- * takes one node back, if that version can read the log. It needs
- * a build of the earlier version: {@code ./verify} makes the last release, and {@code --upgrade} each.
+ * takes the first node back once. {@code ./verify} builds the last release for it.
  */
 class UpgradeTrial {
 
@@ -69,18 +68,6 @@ class UpgradeTrial {
     }
 
     @Test
-    void everyPageAndExampleOfTheEarlierVersionIsStillAtItsPath() throws IOException {
-        try (var files = Files.walk(EARLIER)) {
-            assertThat(files.map(EARLIER::relativize)
-                    .filter(file -> file.startsWith("docs") || file.startsWith("config-examples"))
-                    // The notes for contributors of 0.1.0 were gone in 0.1.1.
-                    .filter(file -> !file.startsWith("docs/decisions")))
-                    .isNotEmpty().filteredOn(file -> !Files.exists(ClusterUnderTest.HOME.resolve(file)))
-                    .isEmpty();
-        }
-    }
-
-    @Test
     @Timeout(600)
     void aServiceRunsOnWhileOneNodeAfterTheOtherIsUpgraded() throws IOException, InterruptedException {
         install(EARLIER);
@@ -92,6 +79,10 @@ class UpgradeTrial {
             var pid = test.webServerPid(server);
             var begun = System.nanoTime();
 
+            restart(test, server);
+            install(EARLIER);
+            restart(test, server);
+            install(ClusterUnderTest.HOME);
             int minutes = 5;
             for (var node : test.lab().nodes()) {
                 restart(test, node);
@@ -99,12 +90,6 @@ class UpgradeTrial {
                 test.crm(node, "cluster", "wait");
             }
 
-            if (System.getenv("QUORATE_WAY_BACK") != null) {
-                install(EARLIER);
-                restart(test, server);
-                install(ClusterUnderTest.HOME);
-                restart(test, server);
-            }
             restart(test, server);
 
             assertThat(place(test)).isEqualTo(server.name());

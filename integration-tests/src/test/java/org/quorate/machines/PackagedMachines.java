@@ -85,7 +85,12 @@ abstract class PackagedMachines {
     }
 
     void typePage(String page, String heading) throws IOException {
-        for (var step : ManualPage.steps(page, heading, MACHINES)) {
+        typePage(page, heading, MACHINES);
+    }
+
+    /** The lines with the prompt {@code each} are typed on these machines. */
+    void typePage(String page, String heading, List<String> each) throws IOException {
+        for (var step : ManualPage.steps(page, heading, each)) {
             var line = step.command().contains("TOKEN")
                     ? step.command().replace("TOKEN", tokens.remove())
                     : step.command().replace("CLONE", CLONE.toString());

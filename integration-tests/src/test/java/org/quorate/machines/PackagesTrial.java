@@ -33,6 +33,7 @@ class PackagesTrial extends PackagedMachines {
             "QUORATE_EARLIER names the distribution to upgrade from; ./verify --packages sets it");
     /** A machine starts JVMs on its one slow processor while it serves, so answers can be late. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final String DAEMON = "tr '\\0' ' ' </proc/$(systemctl show -P MainPID quorated)/cmdline";
     private static final String CAUSES = "quorate status; ip -s link show eth0; nstat -as | grep -E "
             + "'Drop|Overflow|Retrans|Timeout'; journalctl -u quorated | grep -E 'WARN|ERROR|asked to' | "
             + "head -n 40";
@@ -84,13 +85,13 @@ class PackagesTrial extends PackagedMachines {
         type("arb", "ping -c 1 -w 10 10.77.0.100");
         assertThat(type("n1", crm + "status")).contains("2 of 2 nodes");
         for (var name : MACHINES) {
-            assertThat(type(name, "tr '\\0' ' ' </proc/$(systemctl show -P MainPID quorated)/cmdline"))
+            assertThat(type(name, DAEMON))
                     .contains("-Dquorate.home=/srv/ha/quorate ");
         }
     }
 
     @Test
-    void replacesARelease79d00c93UnderLoadAndGoesBack() throws IOException {
+    void replacesTheLastReleaseUnderLoadAndGoesBack() throws IOException {
         type("arb", "cp -a " + EARLIER + " /opt/quorate; cd /run/disk; /opt/quorate/bin/quorated setup "
                 + "--cluster web --out web n1=10.77.0.1 n2=10.77.0.2 --arbiter arb=10.77.0.3; cp -a web/arb "
                 + "/etc/quorate");
@@ -119,12 +120,12 @@ class PackagesTrial extends PackagedMachines {
         var server = WebVip.serverPid(serving);
         serving.start(LabCommand.of("sh", "-c", "exec ip -o monitor address >/run/address-changes"));
 
+        typePage("operate/upgrade.md", "From /opt/quorate to a package", List.of(serving.name()));
+        typePage("operate/upgrade.md", "The way back", List.of(serving.name()));
+        assertThat(type(serving.name(), DAEMON)).contains("-Dquorate.home=" + EARLIER);
         typePage("operate/upgrade.md", "From /opt/quorate to a package");
-        assertThat(type("n1", "quorate status")).contains("version " + Release.VERSION, "version before "
-                + "0.2.0");
-        typePage("operate/upgrade.md", "The way back");
 
-        assertThat(type("n2", "quorate cluster status")).contains("quorated 0.1.0");
+        assertThat(type(serving.name(), DAEMON)).contains("-Dquorate.home=/usr/lib/quorate ");
         var answers = poller.since(begun);
         assertThat(answers).isNotEmpty();
         ProgressPrinter.say("The longest time without an answer: "

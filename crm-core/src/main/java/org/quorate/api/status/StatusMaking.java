@@ -22,6 +22,7 @@ import org.quorate.model.options.OptionCatalog;
 import org.quorate.model.options.QuorumLoss;
 import org.quorate.notice.NoticeNotes;
 import org.quorate.state.NodeStatus;
+import org.quorate.state.ownership.FeatureLevel;
 import org.quorate.state.ownership.Owners;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
@@ -149,7 +150,16 @@ public final class StatusMaking {
             caveats.add(Caveat.RESTARTED);
         }
         snapshot.view().heard().logFault().ifPresent(_ -> caveats.add(Caveat.LOG_UNWRITABLE));
+        awaitedUpgrade().ifPresent(_ -> caveats.add(Caveat.AWAITS_UPGRADE));
         return caveats;
+    }
+
+    private Optional<String> awaitedUpgrade() {
+        var awaited = FeatureLevel.awaited(snapshot.state()).stream().map(NodeName::value).toList();
+        return awaited.isEmpty() || FeatureLevel.allowsActions(snapshot.state())
+                ? Optional.empty()
+                : Optional.of(Caveat.AWAITS_UPGRADE.text() + ": start this version on "
+                        + String.join(", ", awaited) + ", or give a node up with: crm cluster remove");
     }
 
     private List<String> notes() {
@@ -159,7 +169,8 @@ public final class StatusMaking {
         if (hasRestarted) {
             notes.add(Caveat.RESTARTED.text());
         }
-        notes.addAll(GraceNotes.of(snapshot.state()));
+        awaitedUpgrade().ifPresent(notes::add);
+ notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
         notes.addAll(DeviceTrust.notes(snapshot.state(), snapshot.at()));
         notes.addAll(NoticeNotes.of(snapshot.state()));

@@ -150,7 +150,8 @@ public final class ClusterLevel implements Level {
         }
         at(options, there -> {
             var starter = new DaemonStarter(there);
-            starter.checkSettings();
+            starter.checkUpgrade();
+starter.checkSettings();
             boolean hadQuorum = starter.hasQuorum();
             if (starter.finishRestart(settings(options))) {
                 return;

@@ -87,6 +87,19 @@ public final class DaemonStarter {
         }
     }
 
+    /**
+     * Refuses if the running cluster can be upgraded only with all nodes stopped. A new daemon would run no
+     * action in it. The packages ask the same before they are unpacked, in {@code before-upgrade}.
+     */
+    public void checkUpgrade() {
+        if (session.api().tryGet("/v1/status", ANSWER_LIMIT) instanceof CallResult.Done(var status)
+                && (status.text("version", "").matches("0\\.[12]\\..*") || !status.flag("graces", true))) {
+            throw Refusal.because("nothing was restarted, because this cluster is older than 0.3.0 or has no "
+                    + "graces\n  upgrade it with all nodes stopped: 'crm cluster stop' and the new version on "
+                    + "each node, then 'crm cluster start' on each");
+        }
+    }
+
     public boolean hasQuorum() {
         return session.api().onCluster(() -> session.status(ANSWER_LIMIT))
                 .filter(status -> status.quorum().isQuorate()).isPresent();

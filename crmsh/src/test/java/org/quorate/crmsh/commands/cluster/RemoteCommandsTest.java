@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.crmsh.commands.hosts.HostProcess;
 import org.quorate.crmsh.commands.hosts.Hosts;
 import org.quorate.crmsh.commands.session.ExitStatus;
@@ -104,6 +105,16 @@ class RemoteCommandsTest {
 
         assertThat(crm.daemon.posted("/v1/cluster/stop")).hasSize(45);
         assertThat(crm.screen.out).contains("still leaving: db still runs here");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"version\":\"0.1.0\"", "\"version\":\"0.2.0\",\"graces\":true",
+            "\"version\":\"0.3.0\",\"graces\":false"})
+    void aRestartLeavesAClusterAloneThatIsUpgradedOnlyWithAllNodesStopped(String fields) {
+        crm.status = crm.status.replace("\"v\":1", "\"v\":1," + fields);
+
+        assertThat(crm.refused("cluster restart")).contains("nothing was restarted", "all nodes stopped");
+        assertThat(crm.daemon.posted("/v1/cluster/restart")).isEmpty();
     }
 
     @Test
