@@ -41,7 +41,7 @@ made_from=$(
     echo "$jdk"
     cd "$root"
     tr ':' '\n' <"$class_path_file" | xargs -d '\n' cksum "$jdk/release"
-    find README.md docs config-examples packaging/assemble.sh packaging/man.awk packaging/src resource-agents/ocf \
+    find README.md CHANGELOG.md docs config-examples packaging/assemble.sh packaging/man.awk packaging/src resource-agents/ocf \
         resource-agents/helpers resource-agents/alerts crm-core/src/main/guardian ! -type d -printf '%p %m %s %T@\n' | sort
 )
 if [ $# -eq 2 ] && [ -e "$dist/.built" ] && [ "$(cat "$dist/.built")" = "$made_from" ]; then
@@ -78,7 +78,7 @@ copy_tree "$root/resource-agents/alerts" "$new/lib/alerts"
 copy_tree "$root/crm-core/src/main/guardian" "$new/lib/guardian"
 copy_tree "$root/config-examples" "$new/config-examples"
 copy_tree "$root/docs" "$new/docs"
-cp -p "$root/README.md" "$new"
+cp -p "$root/README.md" "$root/CHANGELOG.md" "$new"
 for page in "$root"/docs/man/*.md "$root"/docs/man/agents/*.md; do
     name=$(sed -n '1s/^# \([^(]*\)(\([0-9]\)).*/\1.\2/p' "$page")
     mkdir -p "$new/share/man/man${name##*.}"

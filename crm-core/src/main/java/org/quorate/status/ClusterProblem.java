@@ -42,7 +42,7 @@ public record ClusterProblem(Kind kind, String text, String asFault) {
         /** A member is offline because nobody hears it. A lapse tells of that too. */
         NODE_UNHEARD(Level.DEGRADED, Weight.FAULT),
         /** A node is in standby, or a node or the cluster is in maintenance. */
-        SET_ASIDE(Level.DEGRADED, Weight.NO_FAULT), 
+        SET_ASIDE(Level.DEGRADED, Weight.NO_FAULT),
         /** No instance of a service serves. */
         RESOURCE_DOWN(Level.CRITICAL, Weight.FAULT),
         /** It has failed or is stopped, but another instance serves, or no client depends on the cluster. */
@@ -50,7 +50,7 @@ public record ClusterProblem(Kind kind, String text, String asFault) {
         /** It runs nowhere for certain, and may run somewhere. */
         RESOURCE_UNKNOWN(Level.DEGRADED, Weight.FAULT),
         /** It runs or rests as it should, but has failed before, has a warning, or is not watched. */
-        RESOURCE_DOUBTFUL(Level.DEGRADED, Weight.NO_FAULT), 
+        RESOURCE_DOUBTFUL(Level.DEGRADED, Weight.NO_FAULT),
         /** It should run, and its stop or demotion has begun. */
         RESOURCE_GOING_DOWN(Level.DEGRADED, Weight.NO_FAULT),
         /** A promotable clone runs, and has no promoted instance. */

@@ -76,7 +76,8 @@ final class HouseRules {
                 PURE.keySet().stream().map(HouseRules::noClocks),
                 EDGES.entrySet().stream().map(entry -> edge(entry.getKey(), entry.getValue())),
                 Stream.of("api", "daemon", "executor", "model", "state").map(HouseRules::noCyclesWithin),
-                Stream.of(jackson(), oldEntries(), zlib(), xml(), membershipAdapters(), noCycles(), isolation()))
+                Stream.of(jackson(), oldEntries(), zlib(), xml(), membershipAdapters(), noCycles(),
+                        isolation()))
                 .flatMap(rules -> rules).toList();
     }
 

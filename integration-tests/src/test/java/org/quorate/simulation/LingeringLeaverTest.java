@@ -26,8 +26,10 @@ class LingeringLeaverTest {
                 .with(FencingSetup.NONE)
                 .with(GraceSetup.DEFAULT)
                 .lasting(Duration.ofSeconds(11))
-                .with(List.of(new Trouble.PowerLoss(Scenario.BOOT, Duration.ofSeconds(8).toNanos(), new NodeName("a1")),
- new Trouble.Leave(Duration.ofSeconds(4).toNanos(), new NodeName("n2"))));
+                .with(List.of(
+                        new Trouble.PowerLoss(Scenario.BOOT, Duration.ofSeconds(8).toNanos(),
+                                new NodeName("a1")),
+                        new Trouble.Leave(Duration.ofSeconds(4).toNanos(), new NodeName("n2"))));
 
         var run = ScenarioRunner.run(story, Trace.Reader.SOMEBODY);
 

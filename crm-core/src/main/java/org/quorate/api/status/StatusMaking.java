@@ -170,7 +170,7 @@ public final class StatusMaking {
             notes.add(Caveat.RESTARTED.text());
         }
         awaitedUpgrade().ifPresent(notes::add);
- notes.addAll(GraceNotes.of(snapshot.state()));
+        notes.addAll(GraceNotes.of(snapshot.state()));
         notes.addAll(PairNotes.of(snapshot));
         notes.addAll(DeviceTrust.notes(snapshot.state(), snapshot.at()));
         notes.addAll(NoticeNotes.of(snapshot.state()));

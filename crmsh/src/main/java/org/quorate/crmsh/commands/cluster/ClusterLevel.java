@@ -151,7 +151,7 @@ public final class ClusterLevel implements Level {
         at(options, there -> {
             var starter = new DaemonStarter(there);
             starter.checkUpgrade();
-starter.checkSettings();
+            starter.checkSettings();
             boolean hadQuorum = starter.hasQuorum();
             if (starter.finishRestart(settings(options))) {
                 return;
