@@ -45,7 +45,7 @@ public final class NodeController {
         }
         events.forEach(event -> react(step, event));
         Joining.advance(step);
-
+        // A renewal or new terms among the events move the deadlines that are enforced next.
         HoldUpdates.refresh(step);
         HoldUpdates.meetDeadlines(step);
         Unreported.stopDeleted(step, before);
@@ -54,6 +54,8 @@ public final class NodeController {
         Restarting.advance(step);
         StopgapSteps.advance(step);
         ActionStarter.advance(step);
+        // A claim that has just begun needs its hold in this step. The guardian's orders come before the
+        // agent among the effects, so nothing ever runs without a deadline.
         HoldUpdates.refresh(step);
         TermsConfirmation.advance(step);
         GraceTimers.advance(step);

@@ -94,15 +94,23 @@ final class Reunion {
             return;
         }
         step.holds().all().forEach((id, hold) -> {
-            if (hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING
-                    && others(step).anyMatch(other -> wasLost(before, other.getKey()) || (isStopped(after, id,
-                            other.getKey())
-                            && (!isStopped(before, id, other.getKey()) || hasRejoined(before, other))))
+            boolean runsWithoutLease = hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING;
+            if (runsWithoutLease && others(step).anyMatch(other -> mayHaveDrawnClients(before, after, id, other))
                     && Stopgaps.isAtLeastOne(after.configuration(), id)
                     && LogVerdict.givenAway(step.state.holdings(), id, hold).isEmpty()) {
                 step.add(new NodeEffect.Announce(id));
             }
         });
+    }
+
+    /** Whether the last entries tell that this member may have had the resource, and that it has it no more. */
+    private static boolean mayHaveDrawnClients(ClusterState before, ClusterState after, ResourceId id,
+            Map.Entry<NodeName, NodeStatus> member) {
+        var node = member.getKey();
+        boolean hasJustReturned = wasLost(before, node);
+        boolean hasJustStopped = isStopped(after, id, node) && !isStopped(before, id, node);
+        boolean mayHaveServedUnseen = isStopped(after, id, node) && hasRejoined(before, member);
+        return hasJustReturned || hasJustStopped || mayHaveServedUnseen;
     }
 
     private static boolean isStopped(ClusterState state, ResourceId id, NodeName node) {

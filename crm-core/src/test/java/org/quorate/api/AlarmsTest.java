@@ -76,7 +76,7 @@ class AlarmsTest {
                 "primitive power stonith:fence_lab params pcmk_host_list=n3",
                 "primitive db ocf:quorate:Dummy meta isolation=fence", "location there db 9: n3");
         Settling.settle(story, run -> run.expected().number());
-        story.apply(Story.lost("n3", 1));
+        story.loseForGood("n3");
         var events = new ArrayList<String>();
 
         for (int second = 0; second < 40; second += 2) {
