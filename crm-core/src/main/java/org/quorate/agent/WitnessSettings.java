@@ -42,7 +42,7 @@ public final class WitnessSettings {
 
     public static AgentMetadata metadata(AgentName name) {
         return new AgentMetadata(name, "1.0", "A shared disk or an object in a cloud's storage",
-                "Fences a node by a verdict that its watchdog enforces. Set"
+                "Fences a node by a poison pill that its watchdog enforces. Set"
                         + " it up with: crm cluster witness add",
                 SETTINGS.stream()
                         .map(one -> new AgentMetadata.Parameter(one.name(), "string", "", "", Set.of(),

@@ -10,8 +10,8 @@ import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Command;
+import org.quorate.state.DrillFault;
 import org.quorate.state.Failures;
-import org.quorate.state.Mishap;
 import org.quorate.state.SameParameters;
 import org.quorate.state.Warrant;
 import org.quorate.state.ownership.FeatureLevel;
@@ -143,7 +143,7 @@ public final class CommandCodec {
             case Command.ChangeAccess(var key, var change, var at) ->
                 fields("change-access", at).put("key", key).putAll(AccessJson.json(change)).done();
             case Command.Drill drill -> fields("drill", drill.at()).put("key", drill.key())
-                    .put("mishap", EnumWords.word(drill.mishap()))
+                    .put("mishap", EnumWords.word(drill.fault()))
                     .put("node", drill.node().value()).put("life", drill.life())
                     .put("resource", drill.resource())
                     .put("length", Values.nanos(drill.length())).done();
@@ -271,7 +271,7 @@ public final class CommandCodec {
             case "set-links" -> new Command.SetLinks(in.text("key"), in.list("atSetUp", VotersJson::voter),
                     in.list("changed", VotersJson::voter), at);
             case "change-access" -> new Command.ChangeAccess(in.text("key"), AccessJson.change(in), at);
-            case "drill" -> new Command.Drill(in.text("key"), in.field("mishap").word(Mishap.class),
+            case "drill" -> new Command.Drill(in.text("key"), in.field("mishap").word(DrillFault.class),
                     Values.node(in, "node"),
                     in.text("life"), in.text("resource"), Values.nanos(in, "length"), at);
             case "forget" -> new Command.Forget(in.text("key"), in.field("what").word(Command.What.class),

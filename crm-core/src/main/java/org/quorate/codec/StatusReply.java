@@ -13,7 +13,7 @@ import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
-import org.quorate.status.NodeLine.Sight;
+import org.quorate.status.NodeLine.Contact;
 import org.quorate.status.QuorumStatus;
 import org.quorate.status.ResourceLine;
 import org.quorate.status.Touch;
@@ -77,7 +77,8 @@ record StatusReply(@JsonUnwrapped ClusterStatus.Source source, Quorum quorum,
                             life.map(NodeLine.Life::version).orElse(""),
                             life.flatMap(NodeLine.Life::isolation)),
                     node.isStandby(), node.isInMaintenance(), node.attributes(), node.transients(),
-                    new Seen(node.sight() == Sight.SELF, node.isLastKnown(), node.sight() == Sight.SILENT));
+                    new Seen(node.contact() == Contact.SELF, node.isLastKnown(),
+                            node.contact() == Contact.SILENT));
         }
 
         NodeLine value() {
@@ -101,9 +102,9 @@ record StatusReply(@JsonUnwrapped ClusterStatus.Source source, Quorum quorum,
     @UnlessEmpty
     record Seen(boolean isSelf, boolean isLastKnown, boolean isSilent) {
 
-        Sight value() {
-            var ofOther = isLastKnown ? Sight.HEARD : Sight.AGREED;
-            return isSelf ? Sight.SELF : isSilent ? Sight.SILENT : ofOther;
+        Contact value() {
+            var ofOther = isLastKnown ? Contact.HEARD : Contact.AGREED;
+            return isSelf ? Contact.SELF : isSilent ? Contact.SILENT : ofOther;
         }
     }
 }

@@ -48,13 +48,13 @@ public final class WitnessJson {
                 in.flag("condemned", false));
     }
 
-    public static Json.Obj json(Mail.Verdict verdict) {
-        return Json.object().put("boot", verdict.boot()).put("epoch", Long.toString(verdict.epoch()))
-                .put("index", verdict.index()).put("attempt", verdict.attempt()).done();
+    public static Json.Obj json(Mail.PoisonPill pill) {
+        return Json.object().put("boot", pill.boot()).put("epoch", Long.toString(pill.epoch()))
+                .put("index", pill.index()).put("attempt", pill.attempt()).done();
     }
 
-    public static Mail.Verdict verdict(JsonAt in) {
-        return new Mail.Verdict(in.text("boot"), VotersJson.epoch(in.field("epoch")), in.whole("index"),
+    public static Mail.PoisonPill pill(JsonAt in) {
+        return new Mail.PoisonPill(in.text("boot"), VotersJson.epoch(in.field("epoch")), in.whole("index"),
                 in.text("attempt"));
     }
 }

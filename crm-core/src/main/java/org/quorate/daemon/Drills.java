@@ -69,7 +69,7 @@ final class Drills {
     private void perform(Command.Drill drill, Parts wired) {
         try {
             Thread.sleep(DELAY);
-            switch (drill.mishap()) {
+            switch (drill.fault()) {
                 case SERVICE -> killService(new ResourceId(drill.resource()), drill.node(), wired.control());
                 case DAEMON -> killDaemon();
                 case SILENCE -> wired.silence().accept(drill.length());

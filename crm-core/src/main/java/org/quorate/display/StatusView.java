@@ -91,7 +91,7 @@ public final class StatusView {
             headWithoutState(status);
             return;
         }
-        var silent = nodes.stream().filter(node -> node.sight() == NodeLine.Sight.SILENT).count();
+        var silent = nodes.stream().filter(node -> node.contact() == NodeLine.Contact.SILENT).count();
         headline(paint.as(Tone.STRONG, status.source().cluster()) + "  "
                 + paint.as(Tone.BAD, "NO QUORUM") + page.dot() + (nodes.size() - silent) + " of "
                 + nodes.size()
@@ -161,8 +161,8 @@ public final class StatusView {
             var details = new ArrayList<String>();
             if (node.isLastKnown()) {
                 details.add("last known as " + state);
-                state = node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard";
-                tone = node.sight() == NodeLine.Sight.SILENT ? Tone.BAD : Tone.WARNING;
+                state = node.contact() == NodeLine.Contact.SILENT ? "not heard" : "heard";
+                tone = node.contact() == NodeLine.Contact.SILENT ? Tone.BAD : Tone.WARNING;
             }
             if (node.isArbiter()) {
                 details.add("arbiter");

@@ -60,7 +60,7 @@ public final class ActionWords {
     }
 
     public static String of(Command.Drill drill) {
-        return switch (drill.mishap()) {
+        return switch (drill.fault()) {
             case SERVICE -> "the processes of " + drill.resource() + " on " + drill.node() + " are killed";
             case DAEMON -> "the daemon of " + drill.node() + " is killed, and started again";
             case SILENCE ->

@@ -8,7 +8,7 @@ import org.quorate.history.HistoryEvent.Kind;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
 import org.quorate.state.Command;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.ownership.Owners;
 
 /** Knows the loss or failure that the last drill has caused. Not thread-safe. */
@@ -26,8 +26,8 @@ final class DrillMark {
         return HistoryEvent
                 .of(entry.index(), drill.at(), Kind.REQUEST, "drill: " + ActionWords.of(drill) + by)
                 .on(drill.node()).about(drill.resource().isEmpty() ? List.of() : List.of(drill.resource()))
-                .with(Fact.DRILL, EnumWords.word(drill.mishap()))
-                .with(Fact.TOOK, drill.mishap() == Mishap.SILENCE ? Durations.text(lease) : "");
+                .with(Fact.DRILL, EnumWords.word(drill.fault()))
+                .with(Fact.TOOK, drill.fault() == DrillFault.SILENCE ? Durations.text(lease) : "");
     }
 
     void take(HistoryEvent event) {

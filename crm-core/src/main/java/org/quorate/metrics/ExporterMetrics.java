@@ -52,7 +52,7 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
         out.gauge(COROSYNC + "member_votes", "The vote of each member");
         status.nodes().stream().filter(NodeLine::isUp)
                 .forEach(node -> out.sample(1, "node_id", node.name(), "node", node.name(),
-                        "local", Boolean.toString(node.sight() == NodeLine.Sight.SELF)));
+                        "local", Boolean.toString(node.contact() == NodeLine.Contact.SELF)));
         rings();
     }
 
@@ -83,7 +83,7 @@ record ExporterMetrics(Exposition out, ClusterStatus status, Configuration confi
                     node.isStandby() && !node.attributes().containsKey("standby")
                             && !node.transients().containsKey("standby"),
                     "pending", status.quorum().awaits(node.name()), "unclean",
-                    node.is(Presence.LOST) || node.sight() == NodeLine.Sight.SILENT,
+                    node.is(Presence.LOST) || node.contact() == NodeLine.Contact.SILENT,
                     "shutdown", node.is(Presence.LEAVING), "expected_up",
                     node.isMember() || node.is(Presence.LOST) || isUp,
                     "dc",

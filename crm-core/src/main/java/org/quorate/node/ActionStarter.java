@@ -151,7 +151,8 @@ final class ActionStarter {
 
         if (run.isProbe()) {
             return !isBeingPromoted(step, run.resource())
-                    && !Reunion.holdsBack(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);
+                    && !PartitionMerge.holdsBack(step, run.resource())
+                    && !TakeoverGate.mayArrive(step, action, run);
         }
         if (run.bringsDown()) {
             return !isBeingPromoted(step, run.resource()) && !TakeoverGate.mayArrive(step, action, run);

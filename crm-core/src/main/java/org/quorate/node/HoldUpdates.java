@@ -20,8 +20,8 @@ import org.quorate.node.isolation.HoldMachine.Effect;
 import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.node.isolation.HoldMachine.Input;
 import org.quorate.node.isolation.HoldMachine.Next;
+import org.quorate.node.isolation.HoldOutcome;
 import org.quorate.node.isolation.HoldRule;
-import org.quorate.node.isolation.LogVerdict;
 import org.quorate.state.work.Work.Run;
 import org.quorate.state.work.Work.Task;
 
@@ -65,7 +65,7 @@ final class HoldUpdates {
     }
 
     private static Optional<Input> ofHeldOver(HeldResources held, ResourceId id, Hold hold, HoldRule rule) {
-        return switch (LogVerdict.of(held, id, hold)) {
+        return switch (HoldOutcome.of(held, id, hold)) {
             case GIVEN_BACK -> Optional.of(new HoldMachine.Granted(rule.terms(id)));
             case ENDED -> Optional.of(Event.ENDED);
             case UNDECIDED -> held.started().contains(id) ? Optional.of(Event.FOUND) : Optional.empty();
@@ -97,7 +97,7 @@ final class HoldUpdates {
         var now = moment(step, step.holds().base());
         var changes = new TreeMap<ResourceId, Next>();
         step.holds().all().forEach((id, hold) -> {
-            var givenAway = isCaughtUp ? LogVerdict.givenAway(held, id, hold) : Optional.<Event>empty();
+            var givenAway = isCaughtUp ? HoldOutcome.givenAway(held, id, hold) : Optional.<Event>empty();
             givenAway.flatMap(event -> withEffect(hold, event, now))
                     .or(() -> withEffect(hold, Event.TIME_PASSED, now)
                             .filter(_ -> !awaitsAgent(step, id, hold)))
@@ -199,7 +199,7 @@ final class HoldUpdates {
                 runningOn.put(id, run);
             }
         });
-        step.hold(new Custody(GuardOrders.NO_BASE, holds, parameters, runningOn, new Examination.None()));
+        step.hold(new NodeHolds(GuardOrders.NO_BASE, holds, parameters, runningOn, new Examination.None()));
     }
 
     /** What the event does to each of the holds, leaving out those that ignore it. */

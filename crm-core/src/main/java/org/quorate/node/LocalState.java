@@ -39,7 +39,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
 
     public static LocalState initial(Self self) {
         return new LocalState(self, new Phase.Joining(Incarnation.NONE, 0), ClusterState.EMPTY,
-                new Clocks(LeaseClock.NONE, Custody.NONE, GraceTimers.NONE, 0, Optional.empty(),
+                new Clocks(LeaseClock.NONE, NodeHolds.NONE, GraceTimers.NONE, 0, Optional.empty(),
                         Leaving.Begun.NEVER),
                 LocalActions.NONE,
                 new TreeMap<>(), Outbox.EMPTY, new Counters(0, 0));
@@ -186,11 +186,12 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
      * @param lease the last known lease
      * @param holds what may run here, with its deadlines
      * @param graces the timers of the nodes that are away
-     * @param joinedAt when it last joined, if it may have served without a majority; see {@link Reunion}
+     * @param joinedAt when it last joined, if it may have served without a majority; see {@link
+     *     PartitionMerge}
      * @param stopgap present while the node serves without a majority
      * @param leaving when the node asked to leave
      */
-    public record Clocks(LeaseClock lease, Custody holds, GraceTimers graces, long joinedAt,
+    public record Clocks(LeaseClock lease, NodeHolds holds, GraceTimers graces, long joinedAt,
             Optional<Stopgap> stopgap, Leaving.Begun leaving) {}
 
     public Optional<Stopgap> stopgap() {
@@ -201,7 +202,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
         return clocks.lease();
     }
 
-    public Custody holds() {
+    public NodeHolds holds() {
         return clocks.holds();
     }
 
@@ -240,7 +241,7 @@ public record LocalState(Self self, Phase phase, ClusterState cluster, Clocks cl
                 phase, cluster, clocks, actions, monitors, outbox, counters);
     }
 
-    LocalState withHolds(Custody changed) {
+    LocalState withHolds(NodeHolds changed) {
         return with(new Clocks(lease(), changed, graces(), clocks.joinedAt(), stopgap(), clocks.leaving()));
     }
 

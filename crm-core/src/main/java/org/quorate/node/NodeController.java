@@ -147,7 +147,7 @@ public final class NodeController {
         step.state = step.state.withLease(step.state.lease().under(lease(step)));
         Reports.settle(step);
         Monitors.dropUnwanted(step);
-        Reunion.announce(step, before);
+        PartitionMerge.announce(step, before);
         PowerChecks.ask(step, before);
     }
 

@@ -49,11 +49,11 @@ final class NodeStep {
         return state.holdsLease(now);
     }
 
-    Custody holds() {
+    NodeHolds holds() {
         return state.holds();
     }
 
-    void hold(Custody changed) {
+    void hold(NodeHolds changed) {
         state = state.withHolds(changed);
     }
 

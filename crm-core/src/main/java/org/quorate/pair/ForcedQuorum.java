@@ -23,30 +23,31 @@ public record ForcedQuorum(Warrant warrant, List<Voter> others, Optional<String>
         others = List.copyOf(others);
     }
 
-    public static ForcedQuorum of(Sight sight, NodeName self, Instant now) {
-        return of(WholeLog.asApplied(sight), sight, self, now);
+    public static ForcedQuorum of(PairInputs inputs, NodeName self, Instant now) {
+        return of(WholeLog.asApplied(inputs), inputs, self, now);
     }
 
-    static ForcedQuorum of(WholeLog log, Sight sight, NodeName self, Instant now) {
-        var voters = log.last().voters().or(sight.atSetUp(), Instant.EPOCH).all();
+    static ForcedQuorum of(WholeLog log, PairInputs inputs, NodeName self, Instant now) {
+        var voters = log.last().voters().or(inputs.atSetUp(), Instant.EPOCH).all();
         var confirmed = log.peer(self)
-                .filter(peer -> log.isOut(self, peer) || Verdict.mayShoot(log, sight, self));
+                .filter(peer -> log.isOut(self, peer) || PeerDecision.mayShoot(log, inputs, self));
         // A newcomer to a pair need not be off.
         var others = voters.stream()
                 .filter(voter -> confirmed.map(voter.name()::equals).orElse(!voter.name().equals(self)))
                 .toList();
         return new ForcedQuorum(confirmed.isPresent() ? Warrant.CONFIRMED : Warrant.FORCED, others,
-                refusal(log, sight, others, voters.size() > others.size(),
-                        LoneStart.of(sight, self, now).isPresent()));
+                refusal(log, inputs, others, voters.size() > others.size(),
+                        LoneStart.of(inputs, self, now).isPresent()));
     }
 
-    private static Optional<String> refusal(WholeLog log, Sight sight, List<Voter> others, boolean isVoter,
+    private static Optional<String> refusal(WholeLog log, PairInputs inputs, List<Voter> others,
+            boolean isVoter,
             boolean isLoneStart) {
-        var within = sight.timings().failureDetection().multipliedBy(HEARD_WITHIN);
+        var within = inputs.timings().failureDetection().multipliedBy(HEARD_WITHIN);
         var heard = others.stream().map(Voter::name)
-                .filter(name -> sight.view().heard().getOrDefault(name, within).compareTo(within) < 0)
+                .filter(name -> inputs.view().heard().getOrDefault(name, within).compareTo(within) < 0)
                 .map(NodeName::value).collect(Collectors.joining(", "));
-        if (!isLoneStart && (sight.hasLease() || sight.view().contactAge().compareTo(within) < 0)) {
+        if (!isLoneStart && (inputs.hasLease() || inputs.view().contactAge().compareTo(within) < 0)) {
             return Optional
                     .of("this node hears a majority of the voters, or did a moment ago; there is nothing "
                             + "to force (crm status)");

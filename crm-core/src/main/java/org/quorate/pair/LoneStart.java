@@ -27,9 +27,9 @@ public record LoneStart(NodeName peer, List<FenceOrder> questions) {
     private static final int MOST_DOUBLINGS = 6;
 
     /** Empty if the node need not wait, or has neither a device nor a witness to ask. */
-    public static Optional<LoneStart> of(Sight sight, NodeName self, Instant now) {
-        var state = sight.state();
-        return Pairs.peerLeftBehind(state, self).filter(_ -> !sight.own().isCurrent() && hasData(state))
+    public static Optional<LoneStart> of(PairInputs inputs, NodeName self, Instant now) {
+        var state = inputs.state();
+        return Pairs.peerLeftBehind(state, self).filter(_ -> !inputs.own().isCurrent() && hasData(state))
                 .map(peer -> new LoneStart(peer, PowerQuestions.toEverySwitch(state, self, peer, now)))
                 .filter(start -> !start.questions().isEmpty()
                         || WitnessUse.device(state, self, now).isPresent());

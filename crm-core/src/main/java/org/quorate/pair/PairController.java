@@ -53,7 +53,7 @@ public final class PairController {
     private static final String UNWRITABLE = "this node's log cannot be written; crm status says why";
 
     private final NodeName self;
-    private final Sight sight;
+    private final PairInputs inputs;
     private final Instant wall;
     private final long now;
     private final Timers timers;
@@ -66,17 +66,17 @@ public final class PairController {
     private PairState.Reported report;
     private String waiting;
 
-    private PairController(PairState state, Sight sight, Instant wall, long now) {
-        this.sight = sight;
+    private PairController(PairState state, PairInputs inputs, Instant wall, long now) {
+        this.inputs = inputs;
         this.wall = wall;
         this.now = now;
         self = state.self();
-        timers = state.timers().after(sight, self, now);
-        loneStart = LoneStart.of(sight, self, wall);
+        timers = state.timers().after(inputs, self, now);
+        loneStart = LoneStart.of(inputs, self, wall);
         stage = state.stage();
         boolean isSilent = isSilent();
-        examined = state.examined().filter(log -> log.applied().position().equals(sight.state().position()))
-                .filter(_ -> isSilent || sight.leadership() instanceof Leadership.NoLeader);
+        examined = state.examined().filter(log -> log.applied().position().equals(inputs.state().position()))
+                .filter(_ -> isSilent || inputs.leadership() instanceof Leadership.NoLeader);
         attempts = isSilent ? state.attempts() : Attempts.NONE;
         notBefore = state.notBefore();
         report = state.report();
@@ -96,8 +96,8 @@ public final class PairController {
         return Stopgaps.dataNodes(state).size() == 2 || Pairs.isPair(state);
     }
 
-    public static Step step(PairState state, PairEvent event, Sight sight, Instant wall, long now) {
-        var step = new PairController(state, sight, wall, now);
+    public static Step step(PairState state, PairEvent event, PairInputs inputs, Instant wall, long now) {
+        var step = new PairController(state, inputs, wall, now);
         step.take(event);
         step.reportToNode();
         return new Step(new PairState(step.self, step.stage, step.timers, step.examined, step.attempts,
@@ -105,7 +105,7 @@ public final class PairController {
     }
 
     private boolean isSilent() {
-        return timers.silence().compareTo(sight.timings().lease()) >= 0;
+        return timers.silence().compareTo(inputs.timings().lease()) >= 0;
     }
 
     private void take(PairEvent event) {
@@ -139,36 +139,37 @@ public final class PairController {
         if (!(stage instanceof Stage.Watching)) {
             return;
         }
-        if (sight.view().logFault().isPresent()) {
+        if (inputs.view().logFault().isPresent()) {
             waiting = isSilent() ? UNWRITABLE : "";
             return;
         }
-        if (Pairs.peerLeftBehind(sight.state(), self).isPresent()) {
+        if (Pairs.peerLeftBehind(inputs.state(), self).isPresent()) {
             waiting = loneStart.filter(_ -> isSilent()).map(LoneStart::why).orElse("");
             loneStart.filter(start -> isSilent() && start.isQuestionDue(attempts, now)).ifPresent(start -> {
                 attempts = attempts.failed().asked(now);
                 start.questions().forEach(question -> effects.add(new PairEffect.AskPower(question, now)));
             });
         }
-        if (sight.leadership() instanceof Leadership.Leads && now >= notBefore
-                && Pairs.areDue(sight.state(), sight.atSetUp())) {
+        if (inputs.leadership() instanceof Leadership.Leads && now >= notBefore
+                && Pairs.areDue(inputs.state(), inputs.atSetUp())) {
             notBefore = now + PROPOSE_EVERY.toNanos();
-            effects.add(new PairEffect.Propose(new Command.FormPair(sight.atSetUp(), wall)));
+            effects.add(new PairEffect.Propose(new Command.FormPair(inputs.atSetUp(), wall)));
         }
-        if (Pairs.isPair(sight.state()) && sight.replicas().size() > 1 && (isSilent() || isLeaderless())) {
-            var verdict = Verdict.of(examined.orElseGet(() -> WholeLog.asApplied(sight)), sight, self, wall);
-            if (isDue(verdict)) {
+        if (Pairs.isPair(inputs.state()) && inputs.replicas().size() > 1 && (isSilent() || isLeaderless())) {
+            var decision = PeerDecision.of(examined.orElseGet(() -> WholeLog.asApplied(inputs)), inputs, self,
+                    wall);
+            if (isDue(decision)) {
                 close(Optional.empty());
-            } else if (verdict instanceof Verdict.Shoots shoots) {
+            } else if (decision instanceof PeerDecision.Shoots shoots) {
                 askPower(shoots);
             }
         }
     }
 
-    private void askPower(Verdict.Shoots shoots) {
+    private void askPower(PeerDecision.Shoots shoots) {
         if (attempts.equals(Attempts.NONE) && timers.observed(now).compareTo(shoots.ifOff()) >= 0) {
             attempts = attempts.asked(now);
-            PowerQuestions.of(sight.state(), self, shoots.peer(), wall)
+            PowerQuestions.of(inputs.state(), self, shoots.peer(), wall)
                     .forEach(question -> effects.add(new PairEffect.AskPower(question, now)));
         }
     }
@@ -178,26 +179,26 @@ public final class PairController {
     }
 
     /** Also notes what the node waits for. */
-    private boolean isDue(Verdict verdict) {
-        waiting = switch (verdict) {
-            case Verdict.Out() -> "";
-            case Verdict.Shoots(var peer, _, var after, _) -> attempts.failures() > 0
+    private boolean isDue(PeerDecision decision) {
+        waiting = switch (decision) {
+            case PeerDecision.Out() -> "";
+            case PeerDecision.Shoots(var peer, _, var after, _) -> attempts.failures() > 0
                     ? "the fence device has failed to turn " + peer + " off, and is tried again"
                     : peer + " is fenced after a silence of " + Durations.text(after);
-            case Verdict.Waits(var why) -> why;
+            case PeerDecision.Waits(var why) -> why;
         };
-        return switch (verdict) {
-            case Verdict.Out() -> isLeaderless()
+        return switch (decision) {
+            case PeerDecision.Out() -> isLeaderless()
                     || timers.watched(now)
-                            .compareTo(timers.hasHadLease() ? sight.timings().lease() : COLD_START) >= 0;
-            case Verdict.Shoots(_, _, var after, var ifOff) ->
+                            .compareTo(timers.hasHadLease() ? inputs.timings().lease() : COLD_START) >= 0;
+            case PeerDecision.Shoots(_, _, var after, var ifOff) ->
                 now >= notBefore && timers.observed(now).compareTo(attempts.isOff() ? ifOff : after) >= 0;
-            case Verdict.Waits _ -> false;
+            case PeerDecision.Waits _ -> false;
         };
     }
 
     private void force(String user) {
-        var forced = ForcedQuorum.of(sight, self, wall);
+        var forced = ForcedQuorum.of(inputs, self, wall);
         if (!(stage instanceof Stage.Watching)) {
             effects.add(new PairEffect.Answer(new ForcedQuorum(forced.warrant(), forced.others(),
                     Optional.of(
@@ -222,16 +223,16 @@ public final class PairController {
         if (!(stage instanceof Stage.Closing(var forcedBy))) {
             return;
         }
-        if (sight.view().logFault().isPresent()) {
-            var forced = ForcedQuorum.of(sight, self, wall);
+        if (inputs.view().logFault().isPresent()) {
+            var forced = ForcedQuorum.of(inputs, self, wall);
             var refusal = new ForcedQuorum(forced.warrant(), forced.others(), Optional.of(UNWRITABLE));
             reopen(forcedBy.isPresent() ? List.of(new PairEffect.Answer(refusal)) : List.of());
             return;
         }
-        var log = WholeLog.of(sight.state(), closed.later(), closed.replicas());
+        var log = WholeLog.of(inputs.state(), closed.later(), closed.replicas());
         examined = Optional.of(log);
         if (forcedBy.isPresent()) {
-            var forced = ForcedQuorum.of(log, sight, self, wall);
+            var forced = ForcedQuorum.of(log, inputs, self, wall);
             var answer = List.<PairEffect>of(new PairEffect.Answer(forced));
             if (forced.refusal().isPresent()) {
                 reopen(answer);
@@ -242,10 +243,10 @@ public final class PairController {
             }
             return;
         }
-        var verdict = Verdict.of(log, sight, self, wall);
-        if (verdict instanceof Verdict.Out) {
+        var decision = PeerDecision.of(log, inputs, self, wall);
+        if (decision instanceof PeerDecision.Out) {
             goAlone(log, warranted(log, Warrant.OUT, "", closed.epoch()), List.of());
-        } else if (isDue(verdict) && verdict instanceof Verdict.Shoots(var peer, var ways, _, _)) {
+        } else if (isDue(decision) && decision instanceof PeerDecision.Shoots(var peer, var ways, _, _)) {
             var shot = ways.get(attempts.failures() % ways.size());
             waiting = peer + " is being fenced with " + shot.name();
             stage = new Stage.Shooting(log, shot, closed.epoch());
@@ -275,14 +276,14 @@ public final class PairController {
 
     private Command.WentAlone warranted(WholeLog log, Warrant warrant, String how, long epoch) {
         return new Command.WentAlone(self, warrant, how, epoch,
-                log.last().voters().or(sight.atSetUp(), wall).version(), sight.atSetUp(), wall);
+                log.last().voters().or(inputs.atSetUp(), wall).version(), inputs.atSetUp(), wall);
     }
 
     private void goAlone(WholeLog log, Command.WentAlone command, List<PairEffect> then) {
         stage = new Stage.Opening(then);
         examined = Optional.empty();
         waiting = "";
-        if (command.warrant() != Warrant.OUT && !sight.own().isCurrent()) {
+        if (command.warrant() != Warrant.OUT && !inputs.own().isCurrent()) {
             effects.add(new PairEffect.Vouch());
         }
         effects.add(
@@ -298,16 +299,16 @@ public final class PairController {
 
     /** Keeps the node controller informed while there is no lease, and asks for the next look. */
     private void reportToNode() {
-        var state = sight.state();
-        if (sight.hasLease() || !Stopgaps.areWanted(state)) {
-            if (Pairs.isPair(state) && (!sight.hasLease() || !state.voters().awaited().isEmpty())) {
+        var state = inputs.state();
+        if (inputs.hasLease() || !Stopgaps.areWanted(state)) {
+            if (Pairs.isPair(state) && (!inputs.hasLease() || !state.voters().awaited().isEmpty())) {
                 effects.add(new PairEffect.LookAgain(LOOK_EVERY));
             }
             return;
         }
         var patience = patienceBeforeServing();
         boolean isCutOff = timers.watched(now).compareTo(patience) >= 0
-                && (loneStart.isPresent() || sight.view().contactAge().compareTo(patience) >= 0);
+                && (loneStart.isPresent() || inputs.view().contactAge().compareTo(patience) >= 0);
         var next = new PairEffect.Report(isCutOff, attributesToReport());
         if (!next.equals(report.what()) || (isCutOff && now - report.at() >= REPORT_EVERY.toNanos())) {
             report = new PairState.Reported(next, now);
@@ -322,17 +323,17 @@ public final class PairController {
      * given up, so the good news waits.
      */
     private SortedMap<String, String> attributesToReport() {
-        var configuration = sight.state().configuration();
+        var configuration = inputs.state().configuration();
         var told = report.what().attributes();
         boolean hasGivenUp = Observers.areAsked(configuration, told)
                 && !Observers.answer(configuration, told);
-        return hasGivenUp && now - timers.observedFrom() < UNHURRIED.toNanos() ? told : sight.attributes();
+        return hasGivenUp && now - timers.observedFrom() < UNHURRIED.toNanos() ? told : inputs.attributes();
     }
 
     /** Only a node that may have had something to hand over is replaced at once. */
     private Duration patienceBeforeServing() {
-        var state = sight.state();
-        var detection = sight.timings().failureDetection();
+        var state = inputs.state();
+        var detection = inputs.timings().failureDetection();
         var presence = Stopgaps.dataNodes(state).stream().filter(node -> !node.equals(self))
                 .flatMap(node -> Stream.ofNullable(state.nodes().get(node))).map(NodeStatus::presence)
                 .findFirst()

@@ -3,7 +3,7 @@ package org.quorate.pair;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.NodeName;
 
 /**
@@ -34,7 +34,7 @@ public record PairState(NodeName self, Stage stage, Timers timers, Optional<Whol
         /** The replica is closing, perhaps on the word of the operator {@code forcedBy}. */
         record Closing(Optional<String> forcedBy) implements Stage {}
 
-        record Shooting(WholeLog log, Shots.Shot shot, long epoch) implements Stage {}
+        record Shooting(WholeLog log, PeerFencing.Shot shot, long epoch) implements Stage {}
 
         /** The replica is opening. The effects follow when it is open, and a warrant is durable. */
         record Opening(List<PairEffect> then) implements Stage {}

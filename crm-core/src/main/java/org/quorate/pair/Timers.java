@@ -21,16 +21,16 @@ record Timers(Duration silence, long watchedFrom, long observedFrom, long ledAt,
         return new Timers(Duration.ZERO, now, now, now, false);
     }
 
-    Timers after(Sight sight, NodeName self, long now) {
-        var next = sight.silence(self);
-        var detection = sight.timings().failureDetection();
-        boolean isSilent = next.compareTo(sight.timings().heartbeatPeriod()) > 0;
+    Timers after(PairInputs inputs, NodeName self, long now) {
+        var next = inputs.silence(self);
+        var detection = inputs.timings().failureDetection();
+        boolean isSilent = next.compareTo(inputs.timings().heartbeatPeriod()) > 0;
         return new Timers(next, next.compareTo(silence.plus(detection)) > 0 ? now : watchedFrom,
-                isSilent && !Observers.answer(sight.state().configuration(), sight.attributes())
+                isSilent && !Observers.answer(inputs.state().configuration(), inputs.attributes())
                         ? now
                         : observedFrom,
-                sight.leadership() instanceof Leadership.NoLeader ? ledAt : now,
-                hasHadLease || sight.hasLease());
+                inputs.leadership() instanceof Leadership.NoLeader ? ledAt : now,
+                hasHadLease || inputs.hasLease());
     }
 
     /** The watched part of the silence. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.NodeName;
 import org.quorate.model.WitnessAgents;
 import org.quorate.state.ClusterState;
@@ -32,8 +32,8 @@ public record WholeLog(List<ClusterState> states, Set<NodeName> replicas) {
     }
 
     /** What is known without closing the replica. */
-    static WholeLog asApplied(Sight sight) {
-        return new WholeLog(List.of(sight.state()), sight.replicas());
+    static WholeLog asApplied(PairInputs inputs) {
+        return new WholeLog(List.of(inputs.state()), inputs.replicas());
     }
 
     ClusterState applied() {
@@ -58,7 +58,7 @@ public record WholeLog(List<ClusterState> states, Set<NodeName> replicas) {
         return states.stream().allMatch(state -> Pairs.isIn(state, self));
     }
 
-    boolean isWitness(Shots.Shot way) {
+    boolean isWitness(PeerFencing.Shot way) {
         return WitnessAgents.isWitness(last().configuration(), way.name());
     }
 }

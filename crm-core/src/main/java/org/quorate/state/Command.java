@@ -46,7 +46,7 @@ public sealed interface Command {
      * @param resource empty unless a service is killed
      * @param length of a silence
      */
-    record Drill(String key, Mishap mishap, NodeName node, String life, String resource, Duration length,
+    record Drill(String key, DrillFault fault, NodeName node, String life, String resource, Duration length,
             Instant at) implements Asked {}
 
     /**

@@ -10,7 +10,7 @@ import org.quorate.membership.Timings;
  *
  * @param boot the id of the boot that promises
  * @param epoch the epoch of the log in which it began to
- * @param mailboxes where it looks for a verdict, one on each disk
+ * @param mailboxes where it looks for a poison pill, one on each disk
  * @param needed how many of those make a clean read
  * @param timeout how long it feeds its watchdog after the beginning of a clean read
  * @param patience how long it does after it has asked for a lease that it got
@@ -22,13 +22,13 @@ public record WitnessTerms(String boot, long epoch, List<String> mailboxes, int 
         mailboxes = List.copyOf(mailboxes);
     }
 
-    /** In how many mailboxes a verdict must be, so that no read is clean. */
+    /** In how many mailboxes a poison pill must be, so that no read is clean. */
     public int blocking() {
         return mailboxes.size() - needed + 1;
     }
 
-    /** How long another node waits after it has seen its verdict in place. */
-    public Duration afterVerdict() {
+    /** How long another node waits after it has seen its poison pill in place. */
+    public Duration afterPill() {
         return Timings.withDrift(timeout.plus(resetTakes));
     }
 

@@ -48,7 +48,7 @@ public record ClusterStatus(Source source, QuorumStatus quorum, TransitionStatus
     public static ClusterStatus ofFile(Configuration configuration) {
         var nodes = configuration.nodes().stream()
                 .map(node -> new NodeLine(node.name().value(), NodeStatus.Kind.NODE, Optional.empty(), false,
-                        false, new TreeMap<>(), new TreeMap<>(), NodeLine.Sight.AGREED));
+                        false, new TreeMap<>(), new TreeMap<>(), NodeLine.Contact.AGREED));
         var none = new Troubles(List.of(), List.of(), List.of(), List.of(), List.of());
         var resources = configuration.primitives().stream()
                 .map(one -> new ResourceLine(one.id().value(),

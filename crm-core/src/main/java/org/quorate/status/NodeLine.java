@@ -13,7 +13,7 @@ import org.quorate.state.NodeStatus;
  */
 public record NodeLine(String name, NodeStatus.Kind kind, Optional<Life> life, boolean isStandby,
         boolean isInMaintenance, SortedMap<String, String> attributes, SortedMap<String, String> transients,
-        Sight sight) {
+        Contact contact) {
 
     public static final String NEVER = "never";
 
@@ -22,7 +22,7 @@ public record NodeLine(String name, NodeStatus.Kind kind, Optional<Life> life, b
             Optional<NodeStatus.Isolation> isolation, String version) {}
 
     /** How the telling node knows of this one. It says HEARD only without quorum. */
-    public enum Sight {
+    public enum Contact {
         SELF, AGREED, HEARD, SILENT
     }
 
@@ -40,11 +40,11 @@ public record NodeLine(String name, NodeStatus.Kind kind, Optional<Life> life, b
     }
 
     public boolean isUp() {
-        return isMember() && sight != Sight.SILENT;
+        return isMember() && contact != Contact.SILENT;
     }
 
     public boolean isLastKnown() {
-        return sight == Sight.HEARD || sight == Sight.SILENT;
+        return contact == Contact.HEARD || contact == Contact.SILENT;
     }
 
     public boolean isArbiter() {

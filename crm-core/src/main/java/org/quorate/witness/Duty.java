@@ -13,7 +13,7 @@ import org.quorate.state.WitnessTerms;
  * @param renewedAt when the node asked for its last lease
  * @param cleanAt when its last clean read began
  * @param memberAt the last log index that it has applied as a member
- * @param isCondemned whether it has read a verdict that binds it
+ * @param isCondemned whether it has read a poison pill that binds it
  */
 public record Duty(WitnessTerms terms, long number, long since, long renewedAt, long cleanAt, long memberAt,
         Duration window, boolean isCondemned) {
@@ -21,8 +21,8 @@ public record Duty(WitnessTerms terms, long number, long since, long renewedAt, 
     /** A time from which every wait has ended. */
     public static final long LONG_AGO = -Duration.ofDays(1).toNanos();
 
-    static Duty begin(WitnessTerms terms, WitnessSight sight, long now) {
-        return new Duty(terms, sight.standing().number(), now, LONG_AGO, LONG_AGO, sight.index(),
+    static Duty begin(WitnessTerms terms, WitnessInputs inputs, long now) {
+        return new Duty(terms, inputs.standing().number(), now, LONG_AGO, LONG_AGO, inputs.index(),
                 Duration.ZERO, false);
     }
 
@@ -38,12 +38,12 @@ public record Duty(WitnessTerms terms, long number, long since, long renewedAt, 
      * A new daemon's state can be older than this duty. And a report that is under way may have ended the
      * window already.
      */
-    Duty following(WitnessSight sight, long askedAt) {
-        boolean isCurrent = sight.index() >= memberAt && sight.standing().number() >= number;
+    Duty following(WitnessInputs inputs, long askedAt) {
+        boolean isCurrent = inputs.index() >= memberAt && inputs.standing().number() >= number;
         return new Duty(terms, number, since, askedAt >= since ? Math.max(renewedAt, askedAt) : renewedAt,
                 cleanAt,
-                sight.isMember() ? Math.max(memberAt, sight.index()) : memberAt,
-                isCurrent ? sight.standing().window() : window, isCondemned);
+                inputs.isMember() ? Math.max(memberAt, inputs.index()) : memberAt,
+                isCurrent ? inputs.standing().window() : window, isCondemned);
     }
 
     Duty after(WitnessReading reading, NodeName self, long began) {
@@ -62,8 +62,8 @@ public record Duty(WitnessTerms terms, long number, long since, long renewedAt, 
     }
 
     /** Whether the log has no terms of this node, and no report with terms can still reach it. */
-    boolean isReleasedBy(WitnessSight sight) {
-        return !isCondemned && !sight.standing().hasSubmitted()
-                && (sight.standing().number() >= number || sight.hasLeft());
+    boolean isReleasedBy(WitnessInputs inputs) {
+        return !isCondemned && !inputs.standing().hasSubmitted()
+                && (inputs.standing().number() >= number || inputs.hasLeft());
     }
 }

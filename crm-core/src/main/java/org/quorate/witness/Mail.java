@@ -14,7 +14,7 @@ public sealed interface Mail {
         return switch (this) {
             case Empty() -> false;
             case SbdReset() -> true;
-            case Verdict(var boot, var epoch, var index, _) ->
+            case PoisonPill(var boot, var epoch, var index, _) ->
                 boot.equals(terms.boot()) && epoch == terms.epoch() && memberAt <= index;
         };
     }
@@ -30,5 +30,5 @@ public sealed interface Mail {
      * @param index the last command in the writer's log
      * @param attempt unique, so that the writer notices an older write that lands on top of it
      */
-    record Verdict(String boot, long epoch, long index, String attempt) implements Mail {}
+    record PoisonPill(String boot, long epoch, long index, String attempt) implements Mail {}
 }

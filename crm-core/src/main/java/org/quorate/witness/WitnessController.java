@@ -10,7 +10,7 @@ import org.quorate.state.ClusterState;
 import org.quorate.state.WitnessStanding;
 import org.quorate.state.WitnessTerms;
 import org.quorate.state.ownership.Witnesses;
-import org.quorate.witness.Condemnation.Stage;
+import org.quorate.witness.PillDelivery.Stage;
 import org.quorate.witness.WitnessEffect.Upkeep;
 import org.quorate.witness.WitnessState.Arming;
 import org.quorate.witness.WitnessState.Polling;
@@ -30,11 +30,11 @@ public final class WitnessController {
     private static final Duration REWORD_EVERY = Duration.ofMinutes(1);
     private static final WitnessReading UNREAD = WitnessReading.failed("");
 
-    private final WitnessSight sight;
+    private final WitnessInputs inputs;
     private final Leases leases;
     private final long now;
     private final List<WitnessEffect> effects = new ArrayList<>();
-    private final List<Condemnation> attempts;
+    private final List<PillDelivery> attempts;
     private Optional<Duty> duty;
     private Arming arming;
     private String refusal;
@@ -42,12 +42,12 @@ public final class WitnessController {
     private long owed;
     private Proposal proposal;
 
-    private WitnessController(WitnessState state, WitnessSight sight, Leases leases, long now) {
-        this.sight = sight;
+    private WitnessController(WitnessState state, WitnessInputs inputs, Leases leases, long now) {
+        this.inputs = inputs;
         this.leases = leases;
         this.now = now;
         attempts = new ArrayList<>(state.attempts());
-        duty = state.duty().map(known -> known.following(sight, leases.askedAt()));
+        duty = state.duty().map(known -> known.following(inputs, leases.askedAt()));
         arming = state.arming();
         refusal = state.refusal();
         polling = state.polling();
@@ -71,9 +71,9 @@ public final class WitnessController {
                 || !WitnessAgents.in(state.configuration()).isEmpty();
     }
 
-    public static Step step(WitnessState state, WitnessEvent event, WitnessSight sight, Leases leases,
+    public static Step step(WitnessState state, WitnessEvent event, WitnessInputs inputs, Leases leases,
             long now) {
-        var step = new WitnessController(state, sight, leases, now);
+        var step = new WitnessController(state, inputs, leases, now);
         step.disarm();
         step.take(event);
         step.endAttempts();
@@ -101,7 +101,7 @@ public final class WitnessController {
                 attempts.replaceAll(old -> old.order().target().equals(order.target())
                         ? old.failed("another attempt has begun")
                         : old);
-                attempts.add(Condemnation.begin(ticket, order, sight.self().life(), now));
+                attempts.add(PillDelivery.begin(ticket, order, inputs.self().life(), now));
                 order.question(ticket).map(WitnessEffect.Ask::new).ifPresent(effects::add);
             }
             case WitnessEvent.Cancelled(var ticket) ->
@@ -113,14 +113,14 @@ public final class WitnessController {
 
     private void found(WitnessReading reading) {
         long began = polling.began();
-        var self = sight.self().node();
+        var self = inputs.self().node();
         polling = new Polling(false, began, Optional.of(reading),
-                sight.fault(reading).isEmpty() ? now : polling.wellAt());
-        duty = duty.map(known -> known.after(reading, self, began)).or(() -> sight.offer(reading)
-                .filter(_ -> mayReport() && !sight.standing().hasSubmitted() && arming == Arming.UNKNOWN)
-                .map(terms -> Duty.begin(terms, sight, now).after(reading, self, began))
+                inputs.fault(reading).isEmpty() ? now : polling.wellAt());
+        duty = duty.map(known -> known.after(reading, self, began)).or(() -> inputs.offer(reading)
+                .filter(_ -> mayReport() && !inputs.standing().hasSubmitted() && arming == Arming.UNKNOWN)
+                .map(terms -> Duty.begin(terms, inputs, now).after(reading, self, began))
                 .filter(first -> first.hasReadCleanlyAt(began)));
-        if (sight.startsAlone() && sight.knowsAllOf(reading)) {
+        if (inputs.startsAlone() && inputs.knowsAllOf(reading)) {
             effects.add(new WitnessEffect.Vouch());
         }
         boolean isFree = duty.stream().allMatch(known -> known.hasReadCleanlyAt(began));
@@ -128,14 +128,14 @@ public final class WitnessController {
         attempts.stream().filter(one -> one.stage() instanceof Stage.Looking).findFirst().ifPresent(first -> {
             attempts.set(attempts.indexOf(first), first.at(new Stage.Written()));
             polling = polling.busy(true);
-            effects.add(new WitnessEffect.Write(first.order().target(), first.verdict(), reading.version()));
+            effects.add(new WitnessEffect.Write(first.order().target(), first.pill(), reading.version()));
         });
     }
 
     private void endAttempts() {
-        attempts.replaceAll(one -> sight.device().isEmpty()
+        attempts.replaceAll(one -> inputs.device().isEmpty()
                 ? one.failed("this node reads no witness")
-                : one.following(sight.state(), now));
+                : one.following(inputs.state(), now));
         for (var one : List.copyOf(attempts)) {
             if (one.stage() instanceof Stage.Ended(var outcome)) {
                 attempts.remove(one);
@@ -147,12 +147,12 @@ public final class WitnessController {
 
     private Optional<WitnessTerms> wanted() {
         return duty.map(Duty::terms).filter(
-                terms -> arming != Arming.REFUSED && sight.keeps(terms, polling.last().orElse(UNREAD)));
+                terms -> arming != Arming.REFUSED && inputs.keeps(terms, polling.last().orElse(UNREAD)));
     }
 
     private void disarm() {
         if (wanted().isEmpty()) {
-            duty = duty.filter(known -> !known.isReleasedBy(sight));
+            duty = duty.filter(known -> !known.isReleasedBy(inputs));
         }
         // An answer that is still awaited must not count for the next duty.
         if (duty.isEmpty() && arming != Arming.AWAITED) {
@@ -168,11 +168,11 @@ public final class WitnessController {
     }
 
     private boolean mayReport() {
-        return sight.hasJoined() && sight.isMember() && leases.isHeld();
+        return inputs.hasJoined() && inputs.isMember() && leases.isHeld();
     }
 
     private void report() {
-        var known = sight.standing();
+        var known = inputs.standing();
         boolean isUnderWay = proposal.number() > known.number()
                 && now - proposal.at() < PROPOSE_EVERY.toNanos();
         if (!mayReport() || arming == Arming.AWAITED || isUnderWay) {
@@ -182,25 +182,25 @@ public final class WitnessController {
         if (isWorthReporting(known, next)) {
             proposal = new Proposal(next.number(), now);
             duty = duty.map(mine -> mine.proposing(next.number()));
-            effects.add(new WitnessEffect.Report(sight.state().incarnation(sight.self().node()), next));
+            effects.add(new WitnessEffect.Report(inputs.state().incarnation(inputs.self().node()), next));
         }
     }
 
     private WitnessStanding nextStanding(WitnessStanding known) {
-        var reading = polling.last().filter(_ -> sight.device().isPresent()).orElse(UNREAD);
-        var fault = sight.device().isEmpty() ? "" : sight.fault(reading);
-        boolean isUncertain = sight.device().isPresent() && (polling.last().isEmpty()
+        var reading = polling.last().filter(_ -> inputs.device().isPresent()).orElse(UNREAD);
+        var fault = inputs.device().isEmpty() ? "" : inputs.fault(reading);
+        boolean isUncertain = inputs.device().isPresent() && (polling.last().isEmpty()
                 || (!fault.isEmpty() && now - polling.wellAt() < LASTING.toNanos()));
         return new WitnessStanding(known.number() + 1, wanted(), Duration.ZERO,
-                sight.reaches(reading) || (isUncertain && known.reaches()),
+                inputs.reaches(reading) || (isUncertain && known.reaches()),
                 isUncertain
                         ? known.fault()
-                        : fault.isEmpty() && sight.patience().isPresent() ? refusal : fault);
+                        : fault.isEmpty() && inputs.patience().isPresent() ? refusal : fault);
     }
 
     /** Each report costs the node the window of a restart until it is agreed, so mere news waits. */
     private boolean isWorthReporting(WitnessStanding known, WitnessStanding next) {
-        if (!next.terms().equals(known.terms()) || sight.index() <= owed
+        if (!next.terms().equals(known.terms()) || inputs.index() <= owed
                 || duty.filter(mine -> mine.number() > known.number()).isPresent()) {
             return true;
         }
@@ -208,7 +208,7 @@ public final class WitnessController {
                 && now - proposal.at() >= REWORD_EVERY.toNanos();
         return (known.window().isPositive() || next.reaches() != known.reaches()
                 || next.fault().isEmpty() != known.fault().isEmpty() || isReworded)
-                && !Witnesses.awaitsRestart(sight.state(), sight.self().node());
+                && !Witnesses.awaitsRestart(inputs.state(), inputs.self().node());
     }
 
     /** Begins a read if one is due, and returns when the next is. */
@@ -216,8 +216,8 @@ public final class WitnessController {
         if (polling.isBusy()) {
             return Long.MAX_VALUE;
         }
-        boolean isNeeded = duty.isPresent() || !attempts.isEmpty() || mayReport() || sight.startsAlone();
-        if (sight.device().isEmpty() || !isNeeded) {
+        boolean isNeeded = duty.isPresent() || !attempts.isEmpty() || mayReport() || inputs.startsAlone();
+        if (inputs.device().isEmpty() || !isNeeded) {
             polling = Polling.idle(now);
             return Long.MAX_VALUE;
         }
@@ -233,10 +233,10 @@ public final class WitnessController {
             return due;
         }
         polling = new Polling(true, now, polling.last(), polling.wellAt());
-        effects.add(new WitnessEffect.Read(sight.device().get(),
+        effects.add(new WitnessEffect.Read(inputs.device().get(),
                 !mayReport()
                         ? Upkeep.NONE
-                        : duty.isPresent() || sight.patience().isEmpty()
+                        : duty.isPresent() || inputs.patience().isEmpty()
                                 ? Upkeep.SIGN
                                 : Upkeep.SIGN_AND_EMPTY));
         return Long.MAX_VALUE;

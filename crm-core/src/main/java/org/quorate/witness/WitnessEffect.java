@@ -38,7 +38,7 @@ public sealed interface WitnessEffect {
     /**
      * Write once, and to an object only if it still has that version; answer with {@link WitnessEvent.Wrote}.
      */
-    record Write(NodeName target, Mail.Verdict verdict, String version) implements WitnessEffect {}
+    record Write(NodeName target, Mail.PoisonPill pill, String version) implements WitnessEffect {}
 
     /** Submit the report to the log once. */
     record Report(Incarnation incarnation, WitnessStanding standing) implements WitnessEffect {}

@@ -7,10 +7,10 @@ import java.util.Optional;
  * What the {@link WitnessController} remembers. Times are nanoseconds on CLOCK_BOOTTIME.
  *
  * @param refusal why the watchdog could not be armed the last time
- * @param owed the index of a verdict that this node has given up. Any later entry voids it
+ * @param owed the index of a poison pill that this node has given up. Any later entry voids it
  */
 public record WitnessState(Optional<Duty> duty, Arming arming, String refusal, Polling polling,
-        List<Condemnation> attempts, long owed, Proposal proposal) {
+        List<PillDelivery> attempts, long owed, Proposal proposal) {
 
     public WitnessState {
         attempts = List.copyOf(attempts);

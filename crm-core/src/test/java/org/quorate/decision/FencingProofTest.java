@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quorate.decision.fencing.FenceOrders;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.Incarnation;
 import org.quorate.state.ClusterState;
 import org.quorate.state.work.Action;
@@ -50,8 +50,8 @@ class FencingProofTest {
         assertThat(plan(state)).isEmpty();
         assertThat(Scheduler.schedule(state, CaseReader.NOON).blocked()).asString()
                 .contains("cannot prove that it is off");
-        assertThat(Shots.at(state, n("n2"), n("n1"), CaseReader.NOON)).isEmpty();
-        assertThat(Shots.obstacle(state.configuration(), n("n1"), CaseReader.NOON, false))
+        assertThat(PeerFencing.at(state, n("n2"), n("n1"), CaseReader.NOON)).isEmpty();
+        assertThat(PeerFencing.obstacle(state.configuration(), n("n1"), CaseReader.NOON, false))
                 .contains("no fence device can prove that n1 is off");
     }
 
@@ -64,7 +64,8 @@ class FencingProofTest {
                 """ + topology);
 
         assertThat(plan(state)).containsExactly("power", "disk");
-        assertThat(Shots.at(state, n("n2"), n("n1"), CaseReader.NOON)).extracting(Shots.Shot::name)
+        assertThat(PeerFencing.at(state, n("n2"), n("n1"), CaseReader.NOON))
+                .extracting(PeerFencing.Shot::name)
                 .containsExactly(r("power"));
     }
 

@@ -37,6 +37,6 @@ public final class SampleHolds {
     }
 
     public static Hold in(Hold hold, Hold.Stage stage) {
-        return new Hold(hold.terms(), stage, hold.tenure());
+        return new Hold(hold.terms(), stage, hold.holder());
     }
 }

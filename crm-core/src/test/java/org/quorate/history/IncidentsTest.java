@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.state.Command;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.Story;
 
 class IncidentsTest {
@@ -192,7 +192,8 @@ class IncidentsTest {
     @Test
     void aDrillIsMarkedAndIsNoFailover() {
         past.apply(
-                new Command.Drill("drill", Mishap.SILENCE, Story.n("n1"), "", "", Duration.ZERO, past.now));
+                new Command.Drill("drill", DrillFault.SILENCE, Story.n("n1"), "", "", Duration.ZERO,
+                        past.now));
         past.apply(new Command.NodeLost(Story.n("n1"), Story.i(1), "silent", past.tick()));
         past.apply(new Command.ConfirmDead("dead", Story.n("n1"), Story.i(1), Story.ORIGIN, past.tick()));
         past.run(start("n2", 1, "db"));
@@ -225,7 +226,8 @@ class IncidentsTest {
     @Test
     void theFailuresAfterThatOfADrillAreReal() {
         past.apply(
-                new Command.Drill("drill", Mishap.SERVICE, Story.n("n1"), "", "db", Duration.ZERO, past.now));
+                new Command.Drill("drill", DrillFault.SERVICE, Story.n("n1"), "", "db", Duration.ZERO,
+                        past.now));
         for (int i = 0; i < 4; i++) {
             past.crash("");
             past.restart();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.decision.rehearsal.Rehearsal;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
@@ -97,7 +97,7 @@ class NoticeRuleTest {
 
         follow(N2, new Notice("f", Notice.Kind.FREEZE, Duration.ofSeconds(50), LATER, false, true));
 
-        assertThat(Shots.silenceNeeded(cluster.state(), N1, N2, Story.NOON))
+        assertThat(PeerFencing.silenceNeeded(cluster.state(), N1, N2, Story.NOON))
                 .isEqualTo(Duration.ofMillis(60_500));
     }
 

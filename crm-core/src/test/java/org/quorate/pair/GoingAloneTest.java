@@ -97,11 +97,11 @@ class GoingAloneTest extends PairFixture {
     @Test
     void aSoleVoterMissesItsPeerAndAnyOtherItsMajority() {
         heard = Optional.of(Duration.ofSeconds(7));
-        assertThat(sight().silence(N1)).isZero();
+        assertThat(inputs().silence(N1)).isZero();
 
         goAlone();
 
-        assertThat(sight().silence(N1)).hasSeconds(7);
+        assertThat(inputs().silence(N1)).hasSeconds(7);
     }
 
     @Test
@@ -155,7 +155,7 @@ class GoingAloneTest extends PairFixture {
     void theOperatorIsToldWhatAForcedQuorumLoses(boolean joined, String words) {
         hasJoined = joined;
 
-        assertThat(String.join(" ", ForcedQuorum.of(sight(), N1, Story.NOON).consequences()))
+        assertThat(String.join(" ", ForcedQuorum.of(inputs(), N1, Story.NOON).consequences()))
                 .startsWith("n2 must be powered off")
                 .contains(words);
     }
@@ -164,7 +164,7 @@ class GoingAloneTest extends PairFixture {
     void aNodeThatIsNoVoterCannotForceTheQuorum() {
         silence = Duration.ofSeconds(2);
 
-        assertThat(ForcedQuorum.of(sight(), n("n9"), Story.NOON).refusal()).get().asString()
+        assertThat(ForcedQuorum.of(inputs(), n("n9"), Story.NOON).refusal()).get().asString()
                 .contains("has no copy");
     }
 

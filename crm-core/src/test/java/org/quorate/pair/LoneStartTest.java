@@ -30,7 +30,7 @@ class LoneStartTest extends PairFixture {
     }
 
     private boolean waits() {
-        return LoneStart.of(sight(), N1, Story.NOON).isPresent();
+        return LoneStart.of(inputs(), N1, Story.NOON).isPresent();
     }
 
     @Test

@@ -63,7 +63,7 @@ class PairControllerTest extends PairFixture {
         hasJoined = false;
 
         assertThat(silenceUntilItCloses()).isEmpty();
-        assertThat(ForcedQuorum.of(sight(), N1, Story.NOON).warrant()).isEqualTo(Warrant.FORCED);
+        assertThat(ForcedQuorum.of(inputs(), N1, Story.NOON).warrant()).isEqualTo(Warrant.FORCED);
     }
 
     @ParameterizedTest
@@ -157,7 +157,7 @@ class PairControllerTest extends PairFixture {
 
         assertThat(silenceUntilItCloses()).isPresent();
         assertThat(step(closed())).anyMatch(PairEffect.Shoot.class::isInstance);
-        assertThat(ForcedQuorum.of(sight(), N1, Story.NOON))
+        assertThat(ForcedQuorum.of(inputs(), N1, Story.NOON))
                 .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, Story.PAIR.subList(1, 2), Optional.empty()));
     }
 
@@ -181,11 +181,11 @@ class PairControllerTest extends PairFixture {
 
     @Test
     void theQuorumIsNotForcedWhileThePeerIsHeard() {
-        assertThat(ForcedQuorum.of(sight(), N1, Story.NOON).refusal()).isPresent();
+        assertThat(ForcedQuorum.of(inputs(), N1, Story.NOON).refusal()).isPresent();
 
         silence = Duration.ofSeconds(2);
 
-        assertThat(ForcedQuorum.of(sight(), N1, Story.NOON))
+        assertThat(ForcedQuorum.of(inputs(), N1, Story.NOON))
                 .isEqualTo(new ForcedQuorum(Warrant.CONFIRMED, Story.PAIR.subList(1, 2), Optional.empty()));
     }
 

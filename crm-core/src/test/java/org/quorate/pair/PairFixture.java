@@ -65,18 +65,18 @@ abstract class PairFixture {
     }
 
     List<PairEffect> step(PairEvent event) {
-        var step = PairController.step(state, event, sight(), Story.NOON, now);
+        var step = PairController.step(state, event, inputs(), Story.NOON, now);
         state = step.state();
         return step.effects();
     }
 
-    Sight sight() {
-        return new Sight(story.state(), Story.PAIR,
+    PairInputs inputs() {
+        return new PairInputs(story.state(), Story.PAIR,
                 new MembershipView(new TreeMap<>(Map.of(N2, heard.orElse(silence))), new TreeMap<>(), silence,
                         true)
                         .withLogFault(logFault),
                 silence.isZero(), leadership, replicas, new TreeMap<>(attributes),
-                new Sight.Own(hasJoined, isLeaving, hasJoined));
+                new PairInputs.Own(hasJoined, isLeaving, hasJoined));
     }
 
     /** Lets time pass in which the silence stays as it is. */

@@ -28,7 +28,7 @@ class WitnessedPeerTest extends PairFixture {
     }
 
     @Test
-    void theVerdictNamesTheLastCommandOfTheWholeLog() {
+    void thePillNamesTheLastCommandOfTheWholeLog() {
         assertThat(step(closed(report(2, Optional.of(WitnessFixture.TERMS)))))
                 .anyMatch(effect -> effect instanceof PairEffect.Condemn(var order)
                         && order.index() == story.state().position().index() + 1);

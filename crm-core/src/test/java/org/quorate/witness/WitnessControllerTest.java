@@ -26,8 +26,8 @@ class WitnessControllerTest extends WitnessFixture {
     private long now;
 
     private List<WitnessEffect> step(ClusterState applied, WitnessEvent event) {
-        var self = new WitnessSight.Self(N1, story.node("n1").life(), "boot", TERMS.resetTakes());
-        var step = WitnessController.step(state, event, WitnessSight.of(applied, self, Story.NOON),
+        var self = new WitnessInputs.Self(N1, story.node("n1").life(), "boot", TERMS.resetTakes());
+        var step = WitnessController.step(state, event, WitnessInputs.of(applied, self, Story.NOON),
                 new Leases(true, now, _ -> 0), now);
         state = step.state();
         return step.effects();
@@ -105,17 +105,17 @@ class WitnessControllerTest extends WitnessFixture {
     }
 
     @Test
-    void aNewDaemonWithAnOldStateNeitherDisarmsNorObeysAVoidVerdict() {
+    void aNewDaemonWithAnOldStateNeitherDisarmsNorObeysAVoidPill() {
         var old = story.state();
         submit();
-        var verdict = new Mail.Verdict("boot", 0, story.state().position().index(), "given up");
+        var pill = new Mail.PoisonPill("boot", 0, story.state().position().index(), "given up");
         restart(N1);
         step(new WitnessEvent.Looked());
         state = WitnessState.initial(state.duty(), now);
 
         step(ClusterState.EMPTY, new WitnessEvent.Looked());
         step(old, new WitnessEvent.Looked());
-        step(old, new WitnessEvent.Found(holding("a", verdict)));
+        step(old, new WitnessEvent.Found(holding("a", pill)));
 
         assertThat(state.duty().orElseThrow().resetBy()).isEqualTo(now + 68 * SECOND);
     }
@@ -134,7 +134,7 @@ class WitnessControllerTest extends WitnessFixture {
     }
 
     @Test
-    void aPeerWhoseSignatureIsMissingIsAFaultAndGetsNoVerdict() {
+    void aPeerWhoseSignatureIsMissingIsAFaultAndGetsNoPill() {
         submit();
         story.apply(report(N2, Optional.of(TERMS), ""));
         IntStream.range(0, 3).forEach(_ -> readsNext(holding("a", new Mail.Empty())));
@@ -175,16 +175,16 @@ class WitnessControllerTest extends WitnessFixture {
     @CsvSource({"boot, boot, 0, true", "boot, later, 0, false", "later, boot, 0, false",
             "boot, boot, 7, false"})
     void aSoleVoterIsVouchedForUnlessTheWitnessKnowsMoreThanItsLog(String ownBoot, String peersBoot,
-            long epochOfVerdict, boolean isVouchedFor) {
+            long epochOfPill, boolean isVouchedFor) {
         story.apply(new Command.WentAlone(N1, Warrant.FENCED, "witness", 7, story.state().voters().version(),
                 Story.PAIR, Story.NOON));
-        var rebooted = WitnessSight.of(story.state(),
-                new WitnessSight.Self(N1, "new", "new", TERMS.resetTakes()),
+        var rebooted = WitnessInputs.of(story.state(),
+                new WitnessInputs.Self(N1, "new", "new", TERMS.resetTakes()),
                 Story.NOON);
         var noLease = new Leases(false, 0, _ -> 0);
         var reading = new WitnessReading(List.of(
                 new WitnessReading.Mailbox(N1, ownBoot, "a",
-                        new Mail.Verdict("boot", epochOfVerdict, 1, "duel")),
+                        new Mail.PoisonPill("boot", epochOfPill, 1, "duel")),
                 new WitnessReading.Mailbox(N2, peersBoot, "b", new Mail.Empty())), 1, WitnessReading.TIMEOUT,
                 "", "");
 

@@ -92,7 +92,7 @@ class PairIT {
         var server = test.webServerPid(test.another(cut));
         cut.healLink();
 
-        awaitReunion();
+        awaitMerge();
         assertThat(test.active("vip")).isNotEqualTo(cut);
         assertThat(test.webServerPid(test.another(cut))).isEqualTo(server);
         assertThat(test.crm(cut, "status").text())
@@ -110,7 +110,7 @@ class PairIT {
         test.await("both have the address", RECOVERY, () -> hasAddress(owner) && hasAddress(other));
         owner.healTowards(other);
 
-        awaitReunion();
+        awaitMerge();
         awaitServedBy(owner);
         assertThat(test.webServerPid(owner)).isEqualTo(server);
     }
@@ -265,7 +265,7 @@ class PairIT {
                         .isPresent());
     }
 
-    private void awaitReunion() {
+    private void awaitMerge() {
         test.await("neither serves by itself", RECOVERY, () -> test.lab().nodes().stream()
                 .allMatch(node -> test.cluster().status(node).map(View::of).filter(View::isQuorate)
                         .isPresent()));

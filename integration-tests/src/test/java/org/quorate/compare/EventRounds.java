@@ -22,7 +22,7 @@ final class EventRounds {
                 List.of(gracesOfNginx()), List.of(gracesOfTheDatabase()), List.of(pair()),
                 List.of(new EventLane(ComparedService.DATABASE_ON_A_VIRTUAL_PAIR,
                         List.of(OutageEvents.powerLossOfTheDatabase()))),
-                List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), mishapsOfNginx(), mishapsOfTheDatabase());
+                List.of(hiccupsOfNginx(), hiccupsOfTheDatabase()), faultsOfNginx(), faultsOfTheDatabase());
     }
 
     /** Mending the other product's cluster takes the processors for longer than these outages last. */
@@ -63,7 +63,7 @@ final class EventRounds {
                         HiccupEvents.pausesOfTheOthers(DATABASE, 200, 3000, 30_000)));
     }
 
-    private static List<EventLane> mishapsOfNginx() {
+    private static List<EventLane> faultsOfNginx() {
         return List.of(
                 lane(NGINX, Stream.of(OperatorEvents.inMaintenance(),
                         List.of(OperatorEvents.notInstalled(), OperatorEvents.addressAddedByHand(),
@@ -75,7 +75,7 @@ final class EventRounds {
                                 EquipmentEvents.dcAfterBlackout())));
     }
 
-    private static List<EventLane> mishapsOfTheDatabase() {
+    private static List<EventLane> faultsOfTheDatabase() {
         return List.of(
                 lane(DATABASE, Stream.of(OperatorEvents.inMaintenance(),
                         List.of(OperatorEvents.notInstalled(), OutageEvents.serverKilled(1),

@@ -222,11 +222,11 @@ final class StormOperator {
         var status = cluster.call(desk(), patience, "/v1/status").text();
         return round.shape().isPair() && status.contains("force-quorum")
                 && (!round.shape().canFence() || status.contains("has left or was restarted")
-                        || isTruceOrdered(status));
+                        || isInhibited(status));
     }
 
     /** Whether the node holds its fire because of this round's chore (docs/design/pair.md). */
-    private boolean isTruceOrdered(String status) {
+    private boolean isInhibited(String status) {
         return (chore.kind() == Chore.Kind.MAINTENANCE && status.contains("during maintenance"))
                 || (chore.is(Chore.Kind.STANDBY, desk().name())
                         && status.contains("fences nobody in standby"));

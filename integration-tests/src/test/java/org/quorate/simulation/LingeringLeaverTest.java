@@ -15,7 +15,8 @@ import org.quorate.simulation.scenario.SimulatedCib;
 import org.quorate.simulation.scenario.Trouble;
 
 /**
- * One of two nodes leaves while the arbiter is off. It stops its instance of a clone, and then keeps its vote for
+ * One of two nodes leaves while the arbiter is off. It stops its instance of a clone, and then keeps its vote
+ * for
   * five seconds, in case the other node is being shut down too.
  */
 class LingeringLeaverTest {

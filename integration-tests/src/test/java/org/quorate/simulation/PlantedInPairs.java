@@ -9,7 +9,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.edit.ConfigurationEdit;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
-import org.quorate.pair.Sight;
+import org.quorate.pair.PairInputs;
 import org.quorate.simulation.scenario.SimulatedCib;
 import org.quorate.simulation.world.Seams;
 import org.quorate.simulation.world.Site;
@@ -27,10 +27,10 @@ final class PlantedInPairs {
 
     private PlantedInPairs() {}
 
-    private static Sight with(Sight sight, ClusterState state, boolean hasJoined) {
-        return new Sight(state, sight.atSetUp(), sight.view(), sight.hasLease(), sight.leadership(),
-                sight.replicas(), sight.attributes(),
-                new Sight.Own(hasJoined, sight.own().isLeaving(), sight.own().isCurrent()));
+    private static PairInputs with(PairInputs inputs, ClusterState state, boolean hasJoined) {
+        return new PairInputs(state, inputs.atSetUp(), inputs.view(), inputs.hasLease(), inputs.leadership(),
+                inputs.replicas(), inputs.attributes(),
+                new PairInputs.Own(hasJoined, inputs.own().isLeaving(), inputs.own().isCurrent()));
     }
 
     /** The replica stays open during a shot. The peer reboots and rejoins before the device answers. */
@@ -60,23 +60,23 @@ final class PlantedInPairs {
     static final class AnyNodeMayShoot extends Seams {
 
         @Override
-        public Sight seen(Site by, Sight sight) {
-            return with(sight, sight.state(), true);
+        public PairInputs seen(Site by, PairInputs inputs) {
+            return with(inputs, inputs.state(), true);
         }
     }
 
     /** A node shoots although it is in standby, or has an unmanaged resource. */
-    static final class NoTruce extends Seams {
+    static final class NoInhibition extends Seams {
 
         @Override
-        public Sight seen(Site by, Sight sight) {
-            var state = sight.state();
+        public PairInputs seen(Site by, PairInputs inputs) {
+            var state = inputs.state();
             var edit = new Command.EditConfiguration("planted", Instant.EPOCH, new Origin("", "", ""), "", -1,
                     List.of(new ConfigurationEdit.SetNodeAttribute(by.name(), "standby", "off"),
                             new ConfigurationEdit.SetMeta(SimulatedCib.DB, "is-managed", "true")));
-            return with(sight,
+            return with(inputs,
                     state.withCib(Apply.apply(state, state.position().index() + 1, edit).state().cib()),
-                    sight.own().hasJoined());
+                    inputs.own().hasJoined());
         }
     }
 
@@ -89,13 +89,13 @@ final class PlantedInPairs {
         }
 
         @Override
-        public Sight seen(Site by, Sight sight) {
-            var own = sight.state().nodes().get(by.name());
+        public PairInputs seen(Site by, PairInputs inputs) {
+            var own = inputs.state().nodes().get(by.name());
             return own == null || own.presence() != NodeStatus.Presence.LEFT
-                    ? sight
-                    : with(sight, sight.state().with(by.name(),
+                    ? inputs
+                    : with(inputs, inputs.state().with(by.name(),
                             own.withPresence(NodeStatus.Presence.LEAVING, own.since(), own.changedAt())),
-                            sight.own().hasJoined());
+                            inputs.own().hasJoined());
         }
     }
 
@@ -116,10 +116,11 @@ final class PlantedInPairs {
         private static final Set<NodeName> PAIR = Set.of(new NodeName("n1"), new NodeName("n2"));
 
         @Override
-        public Sight seen(Site by, Sight sight) {
-            return new Sight(sight.state(), sight.atSetUp(), sight.view(), sight.hasLease(),
-                    sight.leadership(),
-                    sight.replicas().size() > 2 ? PAIR : sight.replicas(), sight.attributes(), sight.own());
+        public PairInputs seen(Site by, PairInputs inputs) {
+            return new PairInputs(inputs.state(), inputs.atSetUp(), inputs.view(), inputs.hasLease(),
+                    inputs.leadership(),
+                    inputs.replicas().size() > 2 ? PAIR : inputs.replicas(), inputs.attributes(),
+                    inputs.own());
         }
 
         @Override

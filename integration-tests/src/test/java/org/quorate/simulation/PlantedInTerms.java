@@ -76,7 +76,7 @@ final class PlantedInTerms {
     }
 
     static Hold with(Hold hold, Hold.Offsets offsets) {
-        return new Hold(new HoldTerms(hold.guard(), hold.holding(), offsets), hold.stage(), hold.tenure());
+        return new Hold(new HoldTerms(hold.guard(), hold.holding(), offsets), hold.stage(), hold.holder());
     }
 
     /** A lost owner takes a longer grace from the configuration. The claimer has read the shorter one. */
@@ -281,6 +281,6 @@ final class PlantedInTerms {
 
     private static Hold capped(Hold hold, long cap) {
         return new Hold(hold.terms(), hold.stage(),
-                hold.followsLease() ? new Hold.Tenure.Reported(cap) : new Hold.Tenure.HeldOver(cap));
+                hold.followsLease() ? new Hold.Holder.Reported(cap) : new Hold.Holder.HeldOver(cap));
     }
 }

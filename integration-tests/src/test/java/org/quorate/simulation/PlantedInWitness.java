@@ -16,8 +16,8 @@ import org.quorate.witness.Mail;
 import org.quorate.witness.WitnessController;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessEvent;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessReading;
-import org.quorate.witness.WitnessSight;
 import org.quorate.witness.WitnessState;
 
 /** Planted bugs in the rules of the witness. The numbers are those of docs/design/witness.md. */
@@ -35,13 +35,13 @@ enum PlantedInWitness {
     NO_LEASE_WAIT,
     /** 3: it leaves the window of a restart out. */
     NO_WINDOW,
-    /** 3: it takes any verdict in the mailbox for its own. */
+    /** 3: it takes any poison pill in the mailbox for its own. */
     NO_LAST_READ,
     /** 4: the store ignores conditions. */
     NO_CONDITION,
-    /** 4: a node that fences does not obey a verdict. */
+    /** 4: a node that fences does not obey a poison pill. */
     WRITER_IS_EXEMPT,
-    /** 5: a verdict ends with the incarnation, which a silent node gives up. */
+    /** 5: a poison pill ends with the incarnation, which a silent node gives up. */
     NAMES_AN_INCARNATION,
     /** 7: the target may join while it is fenced. */
     TARGET_REJOINS,
@@ -53,15 +53,15 @@ enum PlantedInWitness {
         return new Seams() {
 
             @Override
-            public WitnessController.Step step(WitnessState state, WitnessEvent event, WitnessSight sight,
+            public WitnessController.Step step(WitnessState state, WitnessEvent event, WitnessInputs inputs,
                     Leases leases, long now) {
                 var step = super.step(state,
                         event instanceof WitnessEvent.Found(var reading)
-                                ? new WitnessEvent.Found(misread(reading, state, sight, leases))
+                                ? new WitnessEvent.Found(misread(reading, state, inputs, leases))
                                 : misheard(event),
-                        sight, leases, now);
+                        inputs, leases, now);
                 var effects = new ArrayList<>(step.effects());
-                if (bug == NEVER_ARMS || (bug == DISARMS_EARLY && sight.patience().isEmpty())) {
+                if (bug == NEVER_ARMS || (bug == DISARMS_EARLY && inputs.patience().isEmpty())) {
                     effects.add(new WitnessEffect.Keep(Optional.empty()));
                 }
                 step.state().duty()
@@ -103,9 +103,9 @@ enum PlantedInWitness {
                 order.index(), wait, order.lost()));
     }
 
-    private WitnessReading misread(WitnessReading reading, WitnessState state, WitnessSight sight,
+    private WitnessReading misread(WitnessReading reading, WitnessState state, WitnessInputs inputs,
             Leases leases) {
-        var self = sight.self();
+        var self = inputs.self();
         var boxes = new ArrayList<>(reading.mailboxes());
         if (this == ERROR_IS_CLEAN && boxes.isEmpty()) {
             state.duty().ifPresent(duty -> duty.terms().mailboxes().forEach(id -> boxes
@@ -117,8 +117,8 @@ enum PlantedInWitness {
         boxes.replaceAll(box -> new WitnessReading.Mailbox(box.node(), box.boot(), box.id(),
                 box.node().equals(self.node())
                         ? (disobeys ? new Mail.Empty() : box.mail())
-                        : this == NO_LAST_READ && fences && box.mail() instanceof Mail.Verdict
-                                ? state.attempts().getFirst().verdict()
+                        : this == NO_LAST_READ && fences && box.mail() instanceof Mail.PoisonPill
+                                ? state.attempts().getFirst().pill()
                                 : box.mail()));
         return new WitnessReading(boxes, reading.needed(), reading.timeout(), reading.version(),
                 reading.fault());

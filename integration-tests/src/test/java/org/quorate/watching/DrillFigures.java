@@ -34,13 +34,13 @@ public final class DrillFigures {
     }
 
     /** Adds a row: the medians in ms, how many outages were in their range, and then each run's times. */
-    public void measure(String mishap, int runs, OneDrill drill) throws IOException {
+    public void measure(String fault, int runs, OneDrill drill) throws IOException {
         var least = new ArrayList<Long>();
         var most = new ArrayList<Long>();
         var outages = new ArrayList<Long>();
         for (int run = 0; run < runs || (run < RUNS_IF_SHORT && median(outages) < SHORT_MS); run++) {
             var output = drill.run();
-            assertThat(output.exit()).as("%s, %s: %s", example, mishap, output.text()).isZero();
+            assertThat(output.exit()).as("%s, %s: %s", example, fault, output.text()).isZero();
             var report = JsonAt.root(Json.read(output.text().getBytes(StandardCharsets.UTF_8)));
             least.add(report.field("forecastLeast").duration().toMillis());
             most.add(report.field("forecastMost").duration().toMillis());
@@ -50,7 +50,7 @@ public final class DrillFigures {
                 .filter(run -> least.get(run) <= outages.get(run) && outages.get(run) <= most.get(run))
                 .count();
         rows.add("%-18s %-8s forecast %5d to %5d  measured %5d  %d of %d inside  %s %s %s".formatted(example,
-                mishap, median(least), median(most), median(outages), inside, outages.size(), least, most,
+                fault, median(least), median(most), median(outages), inside, outages.size(), least, most,
                 outages));
         Files.write(WatchedCluster.result("drills-" + example + ".txt"), rows);
     }

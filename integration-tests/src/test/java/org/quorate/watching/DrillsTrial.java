@@ -85,8 +85,8 @@ class DrillsTrial {
             assertThat(test.cluster().crm(node, "cluster", "health").text()).contains("has not fenced");
 
             var figures = new DrillFigures(example);
-            for (var mishap : List.of("service", "silence", "daemon", "fence")) {
-                figures.measure(mishap, RUNS, () -> drill(cluster, token, mishap, entrance));
+            for (var fault : List.of("service", "silence", "daemon", "fence")) {
+                figures.measure(fault, RUNS, () -> drill(cluster, token, fault, entrance));
             }
 
             assertThat(cluster.power().shots()).hasSizeGreaterThanOrEqualTo(RUNS);
@@ -95,18 +95,18 @@ class DrillsTrial {
         }
     }
 
-    private static Output drill(WatchedCluster cluster, String token, String mishap, Entrance entrance)
+    private static Output drill(WatchedCluster cluster, String token, String fault, Entrance entrance)
             throws IOException {
         var test = cluster.test();
         test.mend();
         test.awaitView("all is at home", ClusterUnderTest.RECOVERY, view -> view.isSettled()
                 && view.places().entrySet().containsAll(entrance.homes().entrySet()));
         var node = test.active(entrance.address());
-        var output = cluster.remotely(token, test.another(node), "drill", mishap,
-                mishap.equals("service") ? entrance.server() : node.name(), "--check", entrance.url(),
+        var output = cluster.remotely(token, test.another(node), "drill", fault,
+                fault.equals("service") ? entrance.server() : node.name(), "--check", entrance.url(),
                 "--yes",
                 "--json");
-        if (mishap.equals("daemon")) {
+        if (fault.equals("daemon")) {
             // The lab knows only the daemons that it has started.
             test.powerOff(node);
         }

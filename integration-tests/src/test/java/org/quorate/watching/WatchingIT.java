@@ -232,8 +232,8 @@ class WatchingIT {
         try {
             test.awaitSettled();
             var node = test.active("data");
-            for (var mishap : List.of("daemon", "silence", "fence")) {
-                assertRefused(test.cluster().crm(node, "drill", mishap, node.name()), "use another node");
+            for (var fault : List.of("daemon", "silence", "fence")) {
+                assertRefused(test.cluster().crm(node, "drill", fault, node.name()), "use another node");
             }
         } finally {
             cluster.crm("-w -F configure delete data");

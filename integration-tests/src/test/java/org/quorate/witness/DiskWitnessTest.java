@@ -3,7 +3,7 @@ package org.quorate.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.quorate.witness.TwoSigners.N1;
 import static org.quorate.witness.TwoSigners.N2;
-import static org.quorate.witness.TwoSigners.VERDICT;
+import static org.quorate.witness.TwoSigners.PILL;
 import static org.quorate.witness.TwoSigners.device;
 import static org.quorate.witness.TwoSigners.mailOfSecond;
 
@@ -68,9 +68,9 @@ class DiskWitnessTest {
         assertThat(pair.add(on(disk))).isEmpty();
 
         try (var writer = pair.of(N1).open(on(disk)); var target = pair.of(N2).open(on(disk))) {
-            writer.write(new WitnessEffect.Write(N2, VERDICT, writer.read(Upkeep.NONE).version()));
+            writer.write(new WitnessEffect.Write(N2, PILL, writer.read(Upkeep.NONE).version()));
 
-            assertThat(mailOfSecond(target.read(Upkeep.SIGN_AND_EMPTY))).containsExactly(VERDICT);
+            assertThat(mailOfSecond(target.read(Upkeep.SIGN_AND_EMPTY))).containsExactly(PILL);
         }
         assertThat(disk.sbd("dump").replaceAll(" +", " ")).contains("Header version : 2.1",
                 "Number of slots : 255", "Sector size : " + sectorSize, "(watchdog) : 5", "(msgwait) : 10");
@@ -87,7 +87,7 @@ class DiskWitnessTest {
 
         try (var target = pair.of(N2).open(new FenceDevice("sbd", "external/sbd", new TreeMap<>()))) {
             assertThat(target.read(Upkeep.SIGN).timeout()).hasSeconds(60);
-            target.write(new WitnessEffect.Write(N2, VERDICT, ""));
+            target.write(new WitnessEffect.Write(N2, PILL, ""));
             disk.sbd("message", "n2", "reset");
             assertThat(mailOfSecond(target.read(Upkeep.SIGN))).containsExactly(new Mail.SbdReset());
             assertThat(mailOfSecond(target.read(Upkeep.SIGN_AND_EMPTY))).containsExactly(new Mail.Empty());

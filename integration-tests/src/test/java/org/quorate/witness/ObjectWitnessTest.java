@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.witness.TwoSigners.N1;
 import static org.quorate.witness.TwoSigners.N2;
-import static org.quorate.witness.TwoSigners.VERDICT;
+import static org.quorate.witness.TwoSigners.PILL;
 import static org.quorate.witness.TwoSigners.device;
 import static org.quorate.witness.TwoSigners.mailOfSecond;
 
@@ -134,18 +134,18 @@ class ObjectWitnessTest {
 
     @ParameterizedTest
     @EnumSource
-    void onlyTheFirstOfTwoVerdictsLands(ObjectServer kind) throws IOException {
+    void onlyTheFirstOfTwoPillsLands(ObjectServer kind) throws IOException {
         var witness = witness(kind, Map.of());
         assertThat(pair.add(witness)).isEmpty();
 
         try (var first = pair.of(N1).open(witness); var second = pair.of(N2).open(witness)) {
             var seen = second.read(Upkeep.SIGN).version();
-            first.write(new WitnessEffect.Write(N2, VERDICT, first.read(Upkeep.SIGN).version()));
+            first.write(new WitnessEffect.Write(N2, PILL, first.read(Upkeep.SIGN).version()));
 
-            assertThatThrownBy(() -> second.write(new WitnessEffect.Write(N1, VERDICT, seen)))
+            assertThatThrownBy(() -> second.write(new WitnessEffect.Write(N1, PILL, seen)))
                     .hasMessageContaining("another writer");
             assertThat(pair.add(witness)).isEmpty();
-            assertThat(mailOfSecond(second.read(Upkeep.SIGN_AND_EMPTY))).containsExactly(VERDICT);
+            assertThat(mailOfSecond(second.read(Upkeep.SIGN_AND_EMPTY))).containsExactly(PILL);
         }
     }
 

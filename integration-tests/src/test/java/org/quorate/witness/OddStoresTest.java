@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.quorate.witness.TwoSigners.N1;
 import static org.quorate.witness.TwoSigners.N2;
-import static org.quorate.witness.TwoSigners.VERDICT;
+import static org.quorate.witness.TwoSigners.PILL;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -83,14 +83,14 @@ class OddStoresTest {
         call.close();
     }
 
-    private void assertOnlyTheFirstVerdictLands() throws IOException {
+    private void assertOnlyTheFirstPillLands() throws IOException {
         try (var first = pair.of(N1).open(witness); var second = pair.of(N2).open(witness)) {
             var seen = second.read(Upkeep.SIGN).version();
-            first.write(new WitnessEffect.Write(N2, VERDICT, first.read(Upkeep.SIGN).version()));
+            first.write(new WitnessEffect.Write(N2, PILL, first.read(Upkeep.SIGN).version()));
 
-            assertThatThrownBy(() -> second.write(new WitnessEffect.Write(N1, VERDICT, seen)))
+            assertThatThrownBy(() -> second.write(new WitnessEffect.Write(N1, PILL, seen)))
                     .hasMessageContaining("another writer");
-            assertThat(TwoSigners.mailOfSecond(second.read(Upkeep.SIGN))).containsExactly(VERDICT);
+            assertThat(TwoSigners.mailOfSecond(second.read(Upkeep.SIGN))).containsExactly(PILL);
         }
     }
 
@@ -101,15 +101,15 @@ class OddStoresTest {
         object = before;
 
         assertThat(pair.add(witness, witness, true)).isEmpty();
-        assertOnlyTheFirstVerdictLands();
+        assertOnlyTheFirstPillLands();
     }
 
     @Test
-    void aRefusedVerdictIsNotRepeatedInAFormThatTheStoreIgnores() throws IOException {
+    void aRefusedPillIsNotRepeatedInAFormThatTheStoreIgnores() throws IOException {
         fits = (condition, tag) -> condition.equals(quoted(tag)) || !condition.startsWith("\"");
 
         assertThat(pair.add(witness)).isEmpty();
-        assertOnlyTheFirstVerdictLands();
+        assertOnlyTheFirstPillLands();
     }
 
     @Test

@@ -18,7 +18,7 @@ class SbdDiskIT {
     private static final Path DISK = Path.of("/run/disk/shared");
 
     @Test
-    void aMemberThatCannotReadItsVerdictIsResetBeforeItCountsAsFenced(@TempDir Path folder)
+    void aMemberThatCannotReadItsPillIsResetBeforeItCountsAsFenced(@TempDir Path folder)
             throws IOException {
         try (var disk = LoopDisk.blank(folder, 512);
                 var test = ClusterUnderTest.setUp(List.of("n1", "n2", "n3"), List.of());

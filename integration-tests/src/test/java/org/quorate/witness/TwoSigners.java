@@ -19,7 +19,7 @@ record TwoSigners(String cluster, Path etc) {
 
     static final NodeName N1 = new NodeName("n1");
     static final NodeName N2 = new NodeName("n2");
-    static final Mail.Verdict VERDICT = new Mail.Verdict("boot of n2", -7, 12, "life/1");
+    static final Mail.PoisonPill PILL = new Mail.PoisonPill("boot of n2", -7, 12, "life/1");
 
     static FenceDevice device(Map<String, String> parameters) {
         return new FenceDevice("witness", "witness", new TreeMap<>(parameters));

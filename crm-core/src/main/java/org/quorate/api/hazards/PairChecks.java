@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.quorate.agent.check.CheckSettings;
 import org.quorate.api.control.ClusterControl;
 import org.quorate.api.status.PairNotes;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.HostPort;
 import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
@@ -182,7 +182,7 @@ public record PairChecks(ClusterState state, Voters voters) {
                 || !OptionCatalog.property(configuration, Pairs.OPTION).isEmpty();
         return isAllowed
                 ? voters.all().stream()
-                        .flatMap(voter -> Shots.obstacle(configuration, voter.name(), Instant.EPOCH,
+                        .flatMap(voter -> PeerFencing.obstacle(configuration, voter.name(), Instant.EPOCH,
                                 Witnesses.obstacle(state, voter.name()).isEmpty()).stream())
                         .findFirst()
                 : Optional.of("this cluster needs " + Pairs.OPTION + "=true for that");

@@ -23,7 +23,7 @@ import org.quorate.model.Problem;
 import org.quorate.model.ResourceId;
 import org.quorate.model.Role;
 import org.quorate.state.Command;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.ownership.Witnesses;
 import org.quorate.status.ResourceLine.Place;
@@ -33,11 +33,11 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
 
     Reply answer(Call call) throws InterruptedException {
         var body = call.body("v", "key", "client", "mishap", "target", "index");
-        var mishap = body.field("mishap").word(Mishap.class);
+        var fault = body.field("mishap").word(DrillFault.class);
         var snapshot = ClusterSnapshot.of(control);
         var state = snapshot.state();
         refuseIfUnready(snapshot);
-        var resource = mishap == Mishap.SERVICE
+        var resource = fault == DrillFault.SERVICE
                 ? Optional.of(victim(snapshot, body.text("target")))
                 : Optional.<ResourceId>empty();
         var node = resource.map(id -> servingNode(snapshot, id))
@@ -48,13 +48,13 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
         var forecast = resource
                 .map(id -> DrillForecast.ofService(survival, id, node)
                         .orElseThrow(() -> refusal(id + " has no monitor, so the cluster would not notice")))
-                .orElseGet(() -> DrillForecast.ofNode(survival, mishap, node));
-        refuseIfHarmful(snapshot, forecast, mishap, node);
-        if (mishap == Mishap.DAEMON) {
+                .orElseGet(() -> DrillForecast.ofNode(survival, fault, node));
+        refuseIfHarmful(snapshot, forecast, fault, node);
+        if (fault == DrillFault.DAEMON) {
             // A daemon that returns late costs as much as a silence.
-            refuseIfHarmful(snapshot, DrillForecast.ofNode(survival, Mishap.SILENCE, node), mishap, node);
+            refuseIfHarmful(snapshot, DrillForecast.ofNode(survival, DrillFault.SILENCE, node), fault, node);
         }
-        var drill = new Command.Drill(Call.key(body), mishap, node, status.life(),
+        var drill = new Command.Drill(Call.key(body), fault, node, status.life(),
                 resource.map(ResourceId::value).orElse(""),
                 Duration.ofSeconds(forecast.silence().toSeconds() + 1), clock.instant());
         if (body.has("index")) {
@@ -62,19 +62,21 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
                 throw refusal("the cluster has changed since the plan was made; try again");
             }
             submitting.submit(call.caller(), drill);
-            if (mishap == Mishap.FENCE) {
+            if (fault == DrillFault.FENCE) {
                 submitting.submit(call.caller(), new Command.SetAttributes(UUID.randomUUID().toString(), node,
                         new TreeMap<>(Map.of("terminate", "true")), clock.instant()));
             }
         }
-        Map<ResourceId, Duration> late = mishap == Mishap.DAEMON ? forecast.ifLate(survival, node) : Map.of();
+        Map<ResourceId, Duration> late = fault == DrillFault.DAEMON
+                ? forecast.ifLate(survival, node)
+                : Map.of();
         var services = forecast.fates().stream()
                 .map(fate -> OutlookCalls.sent(fate,
                         Optional.of(forecast.outages().getOrDefault(fate.service(), Duration.ZERO)),
                         Optional.ofNullable(late.get(fate.service()))))
                 .toList();
         return Reply.ok(new DrillPlan(state.position().relevant(), node.value(), ActionWords.of(drill),
-                drill.resource(), forecast.isFenced() || mishap == Mishap.FENCE, services));
+                drill.resource(), forecast.isFenced() || fault == DrillFault.FENCE, services));
     }
 
     private static CallRefusal refusal(String why) {
@@ -87,7 +89,7 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
         }
     }
 
-    private void refuseIfHarmful(ClusterSnapshot snapshot, DrillForecast forecast, Mishap mishap,
+    private void refuseIfHarmful(ClusterSnapshot snapshot, DrillForecast forecast, DrillFault fault,
             NodeName node) {
         var down = forecast.fates().stream().filter(Fate::isDown)
                 .map(fate -> new Problem("no drill", fate.service() + " would not come back: " + fate.why()))
@@ -95,11 +97,11 @@ record DrillCall(ClusterControl control, InstantSource clock, CommandSubmitter s
         if (!down.isEmpty()) {
             throw new CallRefusal(Reply.CONFLICT, down);
         }
-        if (mishap == Mishap.FENCE && snapshot.state().configuration().primitives().stream()
+        if (fault == DrillFault.FENCE && snapshot.state().configuration().primitives().stream()
                 .noneMatch(FencingProof::isGivenBy) && !Witnesses.canFence(snapshot.state(), node)) {
             throw refusal("no fence device is configured that could reset " + node);
         }
-        if ((mishap == Mishap.FENCE || forecast.isFenced()) && node.equals(snapshot.view().node())) {
+        if ((fault == DrillFault.FENCE || forecast.isFenced()) && node.equals(snapshot.view().node())) {
             throw refusal(node + " may be fenced, and then could not report; use another node");
         }
     }

@@ -21,7 +21,7 @@ import org.quorate.codec.ClusterReplies.WitnessRemoved;
 import org.quorate.codec.ClusterReplies.WitnessShown;
 import org.quorate.codec.ClusterReplies.WitnessedNode;
 import org.quorate.codec.JsonAt;
-import org.quorate.decision.fencing.Shots;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.decision.fencing.WitnessUse;
 import org.quorate.membership.NodeName;
 import org.quorate.model.NvSet;
@@ -60,8 +60,9 @@ record WitnessCalls(ClusterControl control, InstantSource clock, EditCalls edits
         var trouble = Witnesses.obstacle(state, node)
                 .orElseGet(() -> WitnessUse.troubles(state, now).getOrDefault(node, ""));
         var fencedAfter = standing.terms()
-                .map(terms -> Pairs.peer(state, node).map(peer -> Shots.silenceNeeded(state, peer, node, now))
-                        .orElse(terms.patience()).plus(terms.afterVerdict()));
+                .map(terms -> Pairs.peer(state, node)
+                        .map(peer -> PeerFencing.silenceNeeded(state, peer, node, now))
+                        .orElse(terms.patience()).plus(terms.afterPill()));
         return new WitnessedNode(node.value(), isMember(state, node), standing.hasSubmitted(), trouble,
                 fencedAfter,
                 standing.terms().map(terms -> Durations.longer(terms.patience(), terms.timeout())));

@@ -127,21 +127,23 @@ public final class StatusMaking {
                 known.isEmpty() ? NodeStatus.Kind.NODE : known.getFirst().traits().kind(),
                 life, snapshot.nodeIs(name, "standby") || snapshot.decision().isStandbyByFailure(name),
                 snapshot.nodeIs(name, "maintenance"), snapshot.attributes(name),
-                snapshot.transientAttributes(name), sight(name));
+                snapshot.transientAttributes(name), contact(name));
     }
 
-    private NodeLine.Sight sight(NodeName name) {
+    private NodeLine.Contact contact(NodeName name) {
         if (name.equals(snapshot.view().node())) {
-            return NodeLine.Sight.SELF;
+            return NodeLine.Contact.SELF;
         }
         if (snapshot.alone().isEmpty()) {
-            return snapshot.touch().silences(name.value()) ? NodeLine.Sight.SILENT : NodeLine.Sight.AGREED;
+            return snapshot.touch().silences(name.value())
+                    ? NodeLine.Contact.SILENT
+                    : NodeLine.Contact.AGREED;
         }
         var heard = snapshot.view().heard().heard().get(name);
         return heard == null
                 || heard.compareTo(Owners.timings(snapshot.state().configuration()).failureDetection()) > 0
-                        ? NodeLine.Sight.SILENT
-                        : NodeLine.Sight.HEARD;
+                        ? NodeLine.Contact.SILENT
+                        : NodeLine.Contact.HEARD;
     }
 
     private List<Caveat> caveats() {

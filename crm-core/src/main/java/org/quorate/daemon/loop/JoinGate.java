@@ -34,7 +34,7 @@ public final class JoinGate {
     private volatile boolean waitedInVain;
 
     /** The result of the wait. */
-    enum Verdict {
+    enum Readiness {
         READY, NOT_READY
     }
 
@@ -52,10 +52,10 @@ public final class JoinGate {
      * Calls back when the node may join, or at the limit. If it must wait, the call comes from another
      * thread.
      */
-    void await(Consumer<Verdict> then) {
+    void await(Consumer<Readiness> then) {
         if (isReady()) {
             waitedInVain = false;
-            then.accept(Verdict.READY);
+            then.accept(Readiness.READY);
             return;
         }
         Thread.ofVirtual().name("admission").start(() -> {
@@ -68,7 +68,7 @@ public final class JoinGate {
             if (!isHeard()) {
                 say();
             }
-            then.accept(ready ? Verdict.READY : Verdict.NOT_READY);
+            then.accept(ready ? Readiness.READY : Readiness.NOT_READY);
         });
     }
 

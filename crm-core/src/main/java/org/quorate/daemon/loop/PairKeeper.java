@@ -32,8 +32,8 @@ import org.quorate.pair.LoneStart;
 import org.quorate.pair.PairController;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
+import org.quorate.pair.PairInputs;
 import org.quorate.pair.PairState;
-import org.quorate.pair.Sight;
 import org.quorate.state.Command;
 import org.quorate.state.ownership.Pairs;
 import org.quorate.state.ownership.Stopgaps;
@@ -89,12 +89,12 @@ public final class PairKeeper implements AutoCloseable {
 
     /** What forcing the quorum would do now. Thread-safe. */
     public ForcedQuorum preview() {
-        return ForcedQuorum.of(sight(), self.node(), Instant.now());
+        return ForcedQuorum.of(inputs(), self.node(), Instant.now());
     }
 
     /** Whether the node must not join yet, because of a {@link LoneStart}. Thread-safe. */
     public boolean awaitsPeer() {
-        return LoneStart.of(sight(), self.node(), Instant.now()).isPresent();
+        return LoneStart.of(inputs(), self.node(), Instant.now()).isPresent();
     }
 
     /** Completes when the log is open again, or the request is refused. Thread-safe. */
@@ -126,7 +126,7 @@ public final class PairKeeper implements AutoCloseable {
         return notes;
     }
 
-    private Sight sight() {
+    private PairInputs inputs() {
         var current = parts.replicated().current();
         var own = current.nodes().get(self.node());
         if (own != null && own.life().equals(self.life())) {
@@ -134,15 +134,15 @@ public final class PairKeeper implements AutoCloseable {
         }
         boolean isCurrent = parts.joins().isCurrent(current.voters())
                 || !membership.replica().kin().isEmpty();
-        return new Sight(current, parts.places().atSetUp(), membership.view(),
+        return new PairInputs(current, parts.places().atSetUp(), membership.view(),
                 membership.lease().isHeld(membership.clock().nanos()), membership.log().leadership(),
                 membership.replica().replicas(), parts.attributes().wanted(),
-                new Sight.Own(parts.joins().hasJoined(), isLeaving.getAsBoolean(), isCurrent));
+                new PairInputs.Own(parts.joins().hasJoined(), isLeaving.getAsBoolean(), isCurrent));
     }
 
     private void step(PairEvent event) {
         lookWaits.set(false);
-        var step = PairController.step(state, event, sight(), Instant.now(), membership.clock().nanos());
+        var step = PairController.step(state, event, inputs(), Instant.now(), membership.clock().nanos());
         if (!step.state().waiting().isEmpty() && !step.state().waiting().equals(state.waiting())) {
             say("the peer does not answer; " + step.state().waiting());
         }

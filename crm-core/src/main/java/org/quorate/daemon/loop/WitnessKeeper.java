@@ -32,8 +32,8 @@ import org.quorate.witness.Leases;
 import org.quorate.witness.WitnessController;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessEvent;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessReading;
-import org.quorate.witness.WitnessSight;
 import org.quorate.witness.WitnessState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +59,7 @@ public final class WitnessKeeper implements AutoCloseable {
     private final Map<Long, Consumer<FenceOutcome>> orderers = new ConcurrentHashMap<>();
     private volatile WitnessState state;
     private volatile long askedAt = Duty.LONG_AGO;
-    private WitnessSight sight;
+    private WitnessInputs inputs;
     private boolean isClosed;
     private boolean isKept = true;
     /** These two belong to the second thread. */
@@ -80,8 +80,8 @@ public final class WitnessKeeper implements AutoCloseable {
         membership = parts.membership();
         var boot = self.traits().boot();
         state = WitnessState.initial(parts.file().read(boot), membership.clock().nanos());
-        sight = WitnessSight.of(parts.replicated().current(),
-                new WitnessSight.Self(self.name(), self.life(), boot.id(), self.traits().resetTakes()),
+        inputs = WitnessInputs.of(parts.replicated().current(),
+                new WitnessInputs.Self(self.name(), self.life(), boot.id(), self.traits().resetTakes()),
                 Instant.now());
         parts.watchdog().witnessBy(state.duty().map(Duty::resetBy));
         thread = new EventThread<>("quorate-witness", membership.clock(), new EventThread.Work<>(
@@ -141,18 +141,18 @@ public final class WitnessKeeper implements AutoCloseable {
 
     private WitnessController.Step decide(WitnessEvent event) {
         var current = parts.replicated().current();
-        if (!current.position().equals(sight.state().position())) {
-            boolean hadDevice = sight.device().isPresent();
-            sight = WitnessSight.of(current, sight.self(), Instant.now());
-            if (hadDevice && sight.device().isEmpty()) {
+        if (!current.position().equals(inputs.state().position())) {
+            boolean hadDevice = inputs.device().isPresent();
+            inputs = WitnessInputs.of(current, inputs.self(), Instant.now());
+            if (hadDevice && inputs.device().isEmpty()) {
                 requests.execute(this::closeStore);
             }
         }
         long now = membership.clock().nanos();
-        var step = WitnessController.step(state, event, sight,
+        var step = WitnessController.step(state, event, inputs,
                 new Leases(membership.lease().isHeld(now), askedAt, membership::grantedAt), now);
         if (isCondemned(step.state()) && !isCondemned(state)) {
-            LOG.error("the witness has a verdict against this node, so the watchdog resets it");
+            LOG.error("the witness has a poison pill against this node, so the watchdog resets it");
         }
         state = step.state();
         return step;
@@ -174,7 +174,7 @@ public final class WitnessKeeper implements AutoCloseable {
                 // A report must not promise what the watchdog or the next daemon would not keep.
                 if (keep(state.duty())) {
                     membership.log()
-                            .submit(CommandCodec.encode(new Command.WitnessReported(sight.self().node(),
+                            .submit(CommandCodec.encode(new Command.WitnessReported(inputs.self().node(),
                                     incarnation, standing, Instant.now())), SUBMIT_LIMIT)
                             .thenRun(this::look);
                 }
@@ -234,7 +234,8 @@ public final class WitnessKeeper implements AutoCloseable {
         try {
             opened.orElseThrow(() -> new IOException("the witness is removed")).store().write(write);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("the verdict may not be written: {}", Printable.line(String.valueOf(e.getMessage())));
+            LOG.warn("the poison pill may not be written: {}",
+                    Printable.line(String.valueOf(e.getMessage())));
         }
         thread.offer(new WitnessEvent.Wrote());
     }

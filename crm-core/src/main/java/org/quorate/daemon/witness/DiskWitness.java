@@ -65,7 +65,7 @@ final class DiskWitness implements WitnessStore {
 
     @Override
     public void write(WitnessEffect.Write write) throws IOException {
-        onAll((_, disk) -> disk.write(write.target(), write.verdict()));
+        onAll((_, disk) -> disk.write(write.target(), write.pill()));
     }
 
     @Override

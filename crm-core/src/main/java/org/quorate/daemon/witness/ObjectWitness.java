@@ -64,7 +64,7 @@ final class ObjectWitness implements WitnessStore {
     @Override
     public void write(WitnessEffect.Write write) throws IOException {
         var document = last.orElseThrow(() -> fault("could not be read"));
-        require(put(document.with(write.target(), write.verdict().boot(), write.verdict()), write.version()));
+        require(put(document.with(write.target(), write.pill().boot(), write.pill()), write.version()));
     }
 
     @Override

@@ -56,7 +56,7 @@ final class SbdDisk {
         boolean empties = slot.hasMessage() && switch (slot.mail()) {
             case Mail.Empty() -> true;
             case Mail.SbdReset() -> upkeep == Upkeep.SIGN_AND_EMPTY;
-            case Mail.Verdict _ -> false;
+            case Mail.PoisonPill _ -> false;
         };
         if (empties) {
             channel.write(slot.mailSector(), ByteBuffer.allocate(image.sectorSize()));
@@ -72,11 +72,11 @@ final class SbdDisk {
                 .orElseThrow(() -> new IOException("has no free slot among its first " + SbdImage.SLOTS));
     }
 
-    void write(NodeName target, Mail.Verdict verdict) throws IOException {
+    void write(NodeName target, Mail.PoisonPill pill) throws IOException {
         var image = last.orElseThrow(() -> new IOException("could not be read"));
         var slot = image.slotOf(target.value())
                 .orElseThrow(() -> new IOException("has no slot for " + target));
-        channel.write(slot.mailSector(), image.reset(signer.node(), verdict));
+        channel.write(slot.mailSector(), image.reset(signer.node(), pill));
     }
 
     /** Returns whether the disk must be formatted, and throws if it may not be. */

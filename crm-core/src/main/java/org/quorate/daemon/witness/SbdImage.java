@@ -80,7 +80,7 @@ record SbdImage(int sectorSize, String uuid, Duration timeout, List<Slot> slots)
         var signer = addition(owner,
                 in -> new Signer(in.text("cluster"), in.field("node").as(NodeName::new), in.text("boot")));
         Mail mail = FATAL.contains((int) mailbox.get(0))
-                ? SbdImage.<Mail>addition(mailbox, WitnessJson::verdict).orElseGet(Mail.SbdReset::new)
+                ? SbdImage.<Mail>addition(mailbox, WitnessJson::pill).orElseGet(Mail.SbdReset::new)
                 : new Mail.Empty();
         return new Slot(number, name, signer.filter(one -> one.node().value().equalsIgnoreCase(name)), mail,
                 mailbox.get(0) != 0);
@@ -144,8 +144,8 @@ record SbdImage(int sectorSize, String uuid, Duration timeout, List<Slot> slots)
                         .put("node", signer.node().value()).put("boot", signer.boot()).done());
     }
 
-    ByteBuffer reset(NodeName sender, Mail.Verdict verdict) throws IOException {
-        return sector(RESET, sender.value(), WitnessJson.json(verdict));
+    ByteBuffer reset(NodeName sender, Mail.PoisonPill pill) throws IOException {
+        return sector(RESET, sender.value(), WitnessJson.json(pill));
     }
 
     private ByteBuffer sector(byte first, String name, Json addition) throws IOException {

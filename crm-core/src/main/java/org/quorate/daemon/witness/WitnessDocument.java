@@ -36,7 +36,7 @@ record WitnessDocument(String cluster, String id, EtagForm form, List<WitnessRea
                             in.list("nodes",
                                     node -> new WitnessReading.Mailbox(node.field("node").as(NodeName::new),
                                             node.text("boot"), id,
-                                            node.maybe("verdict").<Mail>map(WitnessJson::verdict)
+                                            node.maybe("verdict").<Mail>map(WitnessJson::pill)
                                                     .orElseGet(Mail.Empty::new)))))
                     .filter(_ -> in.whole("format") == FORMAT);
         } catch (CodecException _) {
@@ -50,8 +50,8 @@ record WitnessDocument(String cluster, String id, EtagForm form, List<WitnessRea
                 .put("bare-etag", form == EtagForm.BARE).put("revision", revision.toString())
                 .put("nodes", Json.list(mailboxes, box -> {
                     var fields = Json.object().put("node", box.node().value()).put("boot", box.boot());
-                    return (box.mail() instanceof Mail.Verdict verdict
-                            ? fields.put("verdict", WitnessJson.json(verdict))
+                    return (box.mail() instanceof Mail.PoisonPill pill
+                            ? fields.put("verdict", WitnessJson.json(pill))
                             : fields).done();
                 })).done().line();
     }

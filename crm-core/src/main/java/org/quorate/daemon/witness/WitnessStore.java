@@ -19,7 +19,7 @@ public interface WitnessStore extends AutoCloseable {
     /** A failure is in the reading. */
     WitnessReading read(WitnessEffect.Upkeep upkeep);
 
-    /** Writes over what the last read has found. After an exception the verdict may land nevertheless. */
+    /** Writes over what the last read has found. After an exception the poison pill may land nevertheless. */
     void write(WitnessEffect.Write write) throws IOException;
 
     /** Throws if this cannot become the cluster's witness. It writes nothing. */

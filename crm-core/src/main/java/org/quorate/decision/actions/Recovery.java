@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.quorate.decision.fencing.FenceFeasibility;
 import org.quorate.decision.fencing.FencePlan;
-import org.quorate.decision.fencing.FenceVerdict;
 import org.quorate.decision.situation.History;
 import org.quorate.decision.situation.Observed;
 import org.quorate.decision.situation.Situation;
@@ -38,7 +38,8 @@ public final class Recovery {
                     .anyMatch(a -> a.work() instanceof Work.Fence fence && fence.target().equals(target)
                             && node.filter(n -> n.incarnation().equals(fence.incarnation())).isPresent());
             if (!isUnderWay && node.isPresent()
-                    && plan.verdicts().get(target) instanceof FenceVerdict.Possible(var device, var by, _)) {
+                    && plan.feasibilities()
+                            .get(target) instanceof FenceFeasibility.Possible(var device, var by, _)) {
                 drafts.add(Draft.fresh(new Work.Fence(target, node.get().incarnation(), by, device,
                         situation.options().fencing().timeout(), FencePlan.kind(situation)), reason));
             }

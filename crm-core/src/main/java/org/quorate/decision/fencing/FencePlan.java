@@ -38,12 +38,13 @@ import org.quorate.state.work.Work.FenceKind;
  * @param needs the reason for fencing, by node
  * @param spared why a node is not fenced although a resource has failed there, in words
  */
-public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, FenceVerdict> verdicts,
+public record FencePlan(SortedMap<NodeName, Reason> needs,
+        SortedMap<NodeName, FenceFeasibility> feasibilities,
         SortedMap<NodeName, String> spared) {
 
     public FencePlan {
         needs = Collections.unmodifiableSortedMap(new TreeMap<>(needs));
-        verdicts = Collections.unmodifiableSortedMap(new TreeMap<>(verdicts));
+        feasibilities = Collections.unmodifiableSortedMap(new TreeMap<>(feasibilities));
         spared = Collections.unmodifiableSortedMap(new TreeMap<>(spared));
     }
 
@@ -59,9 +60,9 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         LostTickets.add(situation, needs);
         var failures = FailureFencing.of(situation, needs.keySet());
         failures.needs().forEach(needs::putIfAbsent);
-        var verdicts = new TreeMap<NodeName, FenceVerdict>();
-        needs.keySet().forEach(node -> verdicts.put(node, verdict(situation, node, needs.keySet())));
-        return new FencePlan(needs, verdicts, failures.spared());
+        var feasibilities = new TreeMap<NodeName, FenceFeasibility>();
+        needs.keySet().forEach(node -> feasibilities.put(node, feasibility(situation, node, needs.keySet())));
+        return new FencePlan(needs, feasibilities, failures.spared());
     }
 
     /** The end of the next pause between two attempts; {@link Instant#MAX} if there is none. */
@@ -69,14 +70,14 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         if (situation.state().fencings().stream().noneMatch(f -> f.ending() == Progress.Ending.FAILED)) {
             return Instant.MAX;
         }
-        return of(situation).verdicts.values().stream().filter(FenceVerdict.Paused.class::isInstance)
-                .map(verdict -> ((FenceVerdict.Paused) verdict).until()).min(Instant::compareTo)
+        return of(situation).feasibilities.values().stream().filter(FenceFeasibility.Paused.class::isInstance)
+                .map(feasibility -> ((FenceFeasibility.Paused) feasibility).until()).min(Instant::compareTo)
                 .orElse(Instant.MAX);
     }
 
     /** Why a member is not being fenced for a failure; empty if it is, or if nobody asks for that. */
     public Optional<Reason> whyNotFenced(NodeName node) {
-        var why = verdicts.get(node) instanceof FenceVerdict.Paused paused
+        var why = feasibilities.get(node) instanceof FenceFeasibility.Paused paused
                 ? Optional.of(paused.words())
                 : Optional.ofNullable(spared.get(node));
         return why.map(words -> Reason.of(Reason.Kind.FENCING, "node", node.value(), "spared", words));
@@ -89,8 +90,8 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
                 : FenceKind.REBOOT;
     }
 
-    public Optional<FenceVerdict> verdict(NodeName node) {
-        return Optional.ofNullable(verdicts.get(node));
+    public Optional<FenceFeasibility> feasibility(NodeName node) {
+        return Optional.ofNullable(feasibilities.get(node));
     }
 
     /** The members that will be fenced. No other action is scheduled on them. */
@@ -98,7 +99,7 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
         var result = new TreeMap<NodeName, Reason>();
         needs.forEach((name, reason) -> {
             var isMember = situation.node(name).filter(NodeView::isMember).isPresent();
-            if (isMember && verdicts.get(name) instanceof FenceVerdict.Possible) {
+            if (isMember && feasibilities.get(name) instanceof FenceFeasibility.Possible) {
                 result.put(name, reason);
             }
         });
@@ -176,32 +177,34 @@ public record FencePlan(SortedMap<NodeName, Reason> needs, SortedMap<NodeName, F
     private record Way(FenceMethod means, NodeName by) {}
 
     /** Attempts cycle through the devices or levels, and for each through the nodes that may use it. */
-    private static FenceVerdict verdict(Situation situation, NodeName target, Set<NodeName> needed) {
+    private static FenceFeasibility feasibility(Situation situation, NodeName target, Set<NodeName> needed) {
         if (!situation.options().fencing().enabled()) {
-            return new FenceVerdict.Impossible(FenceVerdict.Why.DISABLED);
+            return new FenceFeasibility.Impossible(FenceFeasibility.Why.DISABLED);
         }
         var devices = new FenceDevices(situation.configuration(), situation.attributes(), situation.now(),
                 node -> Witnesses.canFence(situation.state(), node));
         var configured = devices.against(target);
         if (configured.isEmpty()) {
-            return new FenceVerdict.Impossible(
-                    devices.lacksOnlyProof(target) ? FenceVerdict.Why.NO_PROOF : FenceVerdict.Why.NO_DEVICE);
+            return new FenceFeasibility.Impossible(
+                    devices.lacksOnlyProof(target)
+                            ? FenceFeasibility.Why.NO_PROOF
+                            : FenceFeasibility.Why.NO_DEVICE);
         }
         var trust = new DeviceTrust(situation.state(), situation.attributes());
         var means = configured.stream().filter(method -> trust.refutation(method, target).isEmpty()).toList();
         if (means.isEmpty()) {
-            return new FenceVerdict.Impossible(FenceVerdict.Why.NO_PROOF);
+            return new FenceFeasibility.Impossible(FenceFeasibility.Why.NO_PROOF);
         }
         var ways = ways(situation, devices, means, runners(situation, needed));
         if (ways.isEmpty()) {
-            return new FenceVerdict.Impossible(FenceVerdict.Why.NOBODY);
+            return new FenceFeasibility.Impossible(FenceFeasibility.Why.NOBODY);
         }
         var series = FenceSeries.of(situation, target, means);
         if (series.isPausedAt(situation.now())) {
-            return new FenceVerdict.Paused(series.next());
+            return new FenceFeasibility.Paused(series.next());
         }
         var way = ways.get(Math.floorMod(series.turn(), ways.size()));
-        return new FenceVerdict.Possible(way.means().name(), way.by(), series.failed());
+        return new FenceFeasibility.Possible(way.means().name(), way.by(), series.failed());
     }
 
     private static List<Way> ways(Situation situation, FenceDevices devices, List<FenceMethod> means,

@@ -120,8 +120,9 @@ public sealed interface Takeover {
             PossibleOwner owner,
             Answers answers) {
         var isHarmless = isHarmless(situation, resource, owner);
-        if (Graces.protects(situation.state(), owner) || (!isHarmless && plan.verdict(owner.node()).isEmpty()
-                && Graces.protects(situation.state(), owner.node()))) {
+        if (Graces.protects(situation.state(), owner)
+                || (!isHarmless && plan.feasibility(owner.node()).isEmpty()
+                        && Graces.protects(situation.state(), owner.node()))) {
             answers.reasons().add(inGrace(resource.id(), owner));
             return;
         }
@@ -129,29 +130,29 @@ public sealed interface Takeover {
             return;
         }
         var shield = Maintenance.shielding(situation.state(), situation.attributes(), resource.id(), owner);
-        if (!isHarmless && shield.isPresent() && plan.verdict(owner.node()).isEmpty()) {
+        if (!isHarmless && shield.isPresent() && plan.feasibility(owner.node()).isEmpty()) {
             answers.reasons()
                     .add(Reason.of(Reason.Kind.POSSIBLE_OWNER, "node", owner.node().value(), "resource",
                             resource.id().value(), "why",
                             "it is not fenced while " + shield.get() + " is left alone there"));
             return;
         }
-        var verdict = plan.verdict(owner.node())
-                .orElse(new FenceVerdict.Impossible(FenceVerdict.Why.NO_DEVICE));
-        switch (verdict) {
-            case FenceVerdict.Possible possible -> {
+        var feasibility = plan.feasibility(owner.node())
+                .orElse(new FenceFeasibility.Impossible(FenceFeasibility.Why.NO_DEVICE));
+        switch (feasibility) {
+            case FenceFeasibility.Possible possible -> {
                 if (!isHarmless || possible.failed() == 0) {
                     answers.fences().add(owner.node());
                 }
             }
-            case FenceVerdict.Paused paused -> {
+            case FenceFeasibility.Paused paused -> {
                 if (!isHarmless) {
                     answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
                             "resource", resource.id().value(), "paused", paused.words()));
                 }
             }
-            case FenceVerdict.Impossible(var why) -> {
-                if (!isHarmless && (why != FenceVerdict.Why.DISABLED || owner.requiresFencing())) {
+            case FenceFeasibility.Impossible(var why) -> {
+                if (!isHarmless && (why != FenceFeasibility.Why.DISABLED || owner.requiresFencing())) {
                     answers.reasons().add(Reason.of(Reason.Kind.FENCING, "node", owner.node().value(),
                             "resource", resource.id().value(), "why", why.words(), "isolation",
                             owner.isolationWord()));

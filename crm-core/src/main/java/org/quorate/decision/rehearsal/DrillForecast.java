@@ -13,7 +13,7 @@ import org.quorate.model.ResourceId;
 import org.quorate.model.text.Durations;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.Terms;
 import org.quorate.state.apply.MonitorFailure;
 import org.quorate.state.ownership.Owners;
@@ -46,10 +46,10 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
      * The other drills. A silent node, and one without a daemon, serves on until its terms end. Without a
      * deadline it does until it is fenced, or until another node draws the clients.
      */
-    public static DrillForecast ofNode(Survival survival, Mishap mishap, NodeName node) {
+    public static DrillForecast ofNode(Survival survival, DrillFault fault, NodeName node) {
         var state = survival.state();
         var fates = survival.after(List.of(new Loss.Node(node)));
-        if (mishap == Mishap.FENCE && fates.stream().noneMatch(Fate::isDown)) {
+        if (fault == DrillFault.FENCE && fates.stream().noneMatch(Fate::isDown)) {
             // A node that is fenced on request gets no grace, and nobody needs to notice.
             var order = new Command.SetAttributes("drill", node, new TreeMap<>(Map.of("terminate", "true")),
                     survival.now());
@@ -58,8 +58,8 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
         var timings = Owners.timings(state.configuration());
         // On average the last renewal is half a period old.
         var lease = timings.lease().minus(timings.heartbeatPeriod().dividedBy(2))
-                .plus(mishap == Mishap.DAEMON ? timings.guarding() : Duration.ZERO);
-        if (mishap == Mishap.DAEMON) {
+                .plus(fault == DrillFault.DAEMON ? timings.guarding() : Duration.ZERO);
+        if (fault == DrillFault.DAEMON) {
             fates = fates.stream()
                     .map(fate -> !fate.isDown() && grace(state, fate, node).compareTo(DAEMON_AWAY) >= 0
                             ? new Fate(fate.service(), List.of(node), Optional.empty(), "")
@@ -73,7 +73,7 @@ public record DrillForecast(List<Fate> fates, SortedMap<ResourceId, Duration> ou
 
     /** The outages that a killed daemon adds if it is not back within their services' grace. */
     public SortedMap<ResourceId, Duration> ifLate(Survival survival, NodeName node) {
-        var late = new TreeMap<>(ofNode(survival, Mishap.SILENCE, node).outages());
+        var late = new TreeMap<>(ofNode(survival, DrillFault.SILENCE, node).outages());
         late.keySet().removeAll(outages.keySet());
         return late;
     }

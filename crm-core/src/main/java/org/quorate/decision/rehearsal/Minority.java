@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.quorate.decision.StopgapPlan;
-import org.quorate.decision.fencing.Shots;
-import org.quorate.decision.fencing.Truce;
+import org.quorate.decision.fencing.FencingInhibition;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Role;
@@ -70,12 +70,12 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
         if (Pairs.isOut(state, self, peer.get())) {
             return goAlone(self, Warrant.OUT, "");
         }
-        var shots = Shots.at(state, self, peer.get(), now).stream()
+        var shots = PeerFencing.at(state, self, peer.get(), now).stream()
                 .filter(shot -> rehearsal.works(shot.name(), peer.get()))
                 .filter(shot -> !WitnessAgents.isWitness(state.configuration(), shot.name())
                         || Witnesses.standing(state, self).reaches())
                 .toList();
-        if (shots.isEmpty() || Truce.reason(state, self, peer.get(), now).isPresent()) {
+        if (shots.isEmpty() || FencingInhibition.reason(state, self, peer.get(), now).isPresent()) {
             return false;
         }
         var device = shots.getFirst().name();
@@ -87,7 +87,7 @@ record Minority(Rehearsal rehearsal, List<Voter> atSetUp) {
     }
 
     private Duration beforeShot(ClusterState state, NodeName self, NodeName peer) {
-        return Shots.silenceNeeded(state, self, peer, rehearsal.now())
+        return PeerFencing.silenceNeeded(state, self, peer, rehearsal.now())
                 .minus(Owners.timings(state.configuration()).failureDetection());
     }
 

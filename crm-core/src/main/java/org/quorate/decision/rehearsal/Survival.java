@@ -20,8 +20,8 @@ import org.quorate.decision.Explain;
 import org.quorate.decision.Explanation;
 import org.quorate.decision.Inquiries;
 import org.quorate.decision.Scheduler;
-import org.quorate.decision.fencing.Shots;
-import org.quorate.decision.fencing.Truce;
+import org.quorate.decision.fencing.FencingInhibition;
+import org.quorate.decision.fencing.PeerFencing;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Resource;
 import org.quorate.model.ResourceId;
@@ -137,20 +137,22 @@ public final class Survival {
     /** What is left of a pair whose link is cut: the node that shoots first, or both if neither does. */
     private List<NodeName> afterRace(List<NodeName> pair, List<Loss> losses) {
         return pair.stream().filter(node -> shoots(node, losses))
-                .min(Comparator.comparing(node -> Shots.silenceNeeded(state, node,
+                .min(Comparator.comparing(node -> PeerFencing.silenceNeeded(state, node,
                         Pairs.peer(state, node).orElseThrow(), now)))
                 .map(List::of).orElse(pair);
     }
 
     private boolean shoots(NodeName node, List<Loss> losses) {
-        return Pairs.peer(state, node).filter(peer -> Truce.reason(state, node, peer, now).isEmpty())
-                .stream().flatMap(peer -> Shots.at(state, node, peer, now).stream())
+        return Pairs.peer(state, node)
+                .filter(peer -> FencingInhibition.reason(state, node, peer, now).isEmpty())
+                .stream().flatMap(peer -> PeerFencing.at(state, node, peer, now).stream())
                 .anyMatch(shot -> shot.off().devices().stream()
                         .noneMatch(device -> losses.contains(new Loss.Device(new ResourceId(device.id())))));
     }
 
     private String whyNotAlone(NodeName lost) {
-        return Pairs.peer(state, lost).flatMap(survivor -> Truce.reason(state, survivor, lost, now))
+        return Pairs.peer(state, lost)
+                .flatMap(survivor -> FencingInhibition.reason(state, survivor, lost, now))
                 .orElse("the other node cannot be fenced");
     }
 

@@ -82,7 +82,7 @@ final class Timeline {
     private Optional<Duration> lastTime(Work work) {
         if (work instanceof Work.Fence fence
                 && WitnessAgents.isWitness(before.configuration(), fence.device())) {
-            return Witnesses.standing(before, fence.target()).terms().map(WitnessTerms::afterVerdict);
+            return Witnesses.standing(before, fence.target()).terms().map(WitnessTerms::afterPill);
         }
         return work instanceof Run run
                 ? before.resource(run.resource()).nodes().values().stream()

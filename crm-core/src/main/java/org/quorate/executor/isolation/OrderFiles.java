@@ -147,15 +147,15 @@ final class OrderFiles implements AutoCloseable {
                             Long.parseLong(words[11]), Long.parseLong(words[12])));
             holds.put(new ResourceId(words[0]),
                     new Hold(terms, Hold.Stage.valueOf(words[6]),
-                            tenure(Long.parseLong(words[7]), words[8])));
+                            holder(Long.parseLong(words[7]), words[8])));
         }
         return holds;
     }
 
-    private static Hold.Tenure tenure(long cap, String follows) {
+    private static Hold.Holder holder(long cap, String follows) {
         return switch (follows) {
-            case "LEASE" -> cap == Hold.NEVER ? Hold.Tenure.CURRENT : new Hold.Tenure.Reported(cap);
-            case "NOTHING" -> new Hold.Tenure.HeldOver(cap);
+            case "LEASE" -> cap == Hold.NEVER ? Hold.Holder.CURRENT : new Hold.Holder.Reported(cap);
+            case "NOTHING" -> new Hold.Holder.HeldOver(cap);
             default -> throw new IllegalArgumentException("a hold follows LEASE or NOTHING, not " + follows);
         };
     }

@@ -9,7 +9,7 @@ import org.quorate.state.Guard;
  * <p>The times of a hold count from its <i>anchor</i>, which is the end of a lease plus most of the isolation
  * budget. Only {@link HoldMachine} changes a hold.
  */
-public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
+public record Hold(HoldTerms terms, Stage stage, Holder holder) {
 
     /** A time or an offset that never comes. */
     public static final long NEVER = Long.MAX_VALUE;
@@ -59,21 +59,21 @@ public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
     }
 
     /** Which incarnation has the resource, and thus which lease its deadlines count from. */
-    public sealed interface Tenure {
+    public sealed interface Holder {
 
-        Tenure CURRENT = new Current();
+        Holder CURRENT = new Current();
 
         /** This incarnation has it. Its anchor is the {@link GuardOrders#base base}, which renewals move. */
-        record Current() implements Tenure {}
+        record Current() implements Holder {}
 
         /** An earlier incarnation had it. The last anchor of that one stays. */
-        record HeldOver(long anchor) implements Tenure {}
+        record HeldOver(long anchor) implements Holder {}
 
         /**
          * It is held over, and this incarnation has found it and told the log. A takeover may now count from
          * either lease, so the earlier one decides.
          */
-        record Reported(long anchor) implements Tenure {}
+        record Reported(long anchor) implements Holder {}
     }
 
     /**
@@ -91,12 +91,12 @@ public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
 
     /** The hold of a resource that this incarnation starts or finds. */
     public static Hold taken(HoldTerms terms) {
-        return new Hold(terms, Stage.RUNNING, Tenure.CURRENT);
+        return new Hold(terms, Stage.RUNNING, Holder.CURRENT);
     }
 
     /** The hold of a resource that may be running since before this incarnation. */
     public static Hold leftOver(HoldTerms terms, long anchor) {
-        return new Hold(terms, Stage.RUNNING, new Tenure.HeldOver(anchor));
+        return new Hold(terms, Stage.RUNNING, new Holder.HeldOver(anchor));
     }
 
     public Guard guard() {
@@ -113,12 +113,12 @@ public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
 
     /** Whether an earlier incarnation held it, and the log has not given it back. */
     public boolean isHeldOver() {
-        return !(tenure instanceof Tenure.Current);
+        return !(holder instanceof Holder.Current);
     }
 
     /** Whether the end of this incarnation's lease limits the deadlines. */
     public boolean followsLease() {
-        return !(tenure instanceof Tenure.HeldOver);
+        return !(holder instanceof Holder.HeldOver);
     }
 
     /** Whether the guardian pauses it at its deadline. Otherwise it kills. */
@@ -153,10 +153,10 @@ public record Hold(HoldTerms terms, Stage stage, Tenure tenure) {
 
     /** The latest anchor that renewals can reach; {@link #NEVER} if there is no limit. */
     public long cap() {
-        return switch (tenure) {
-            case Tenure.Current _ -> NEVER;
-            case Tenure.HeldOver(var anchor) -> anchor;
-            case Tenure.Reported(var anchor) -> anchor;
+        return switch (holder) {
+            case Holder.Current _ -> NEVER;
+            case Holder.HeldOver(var anchor) -> anchor;
+            case Holder.Reported(var anchor) -> anchor;
         };
     }
 

@@ -1,8 +1,8 @@
 package org.quorate.node.isolation;
 
 import java.util.Optional;
+import org.quorate.node.isolation.Hold.Holder;
 import org.quorate.node.isolation.Hold.Stage;
-import org.quorate.node.isolation.Hold.Tenure;
 import org.quorate.state.Guard;
 
 /**
@@ -120,7 +120,7 @@ public final class HoldMachine {
         var same = is(hold);
         return switch (input) {
             case Granted(var terms) ->
-                is(new Hold(terms, stage == Stage.RELEASED ? Stage.RUNNING : stage, Tenure.CURRENT));
+                is(new Hold(terms, stage == Stage.RELEASED ? Stage.RUNNING : stage, Holder.CURRENT));
             case Event.TIME_PASSED -> isDue(hold, now) ? takenDown(hold, "no lease is held") : same;
             case Event.LEASE_HELD -> resumed(hold);
             case Event.CLOSED -> closed(hold);
@@ -133,7 +133,7 @@ public final class HoldMachine {
             case Event.RELEASE -> releasing(hold, now);
             case Event.KILLED -> answer(hold, Stage.RELEASING, in(hold, Stage.KILLED));
             case Event.RELEASED -> stage.isEnding() ? released(hold, now) : same;
-            case Event.FOUND -> is(under(hold, new Tenure.Reported(hold.cap())));
+            case Event.FOUND -> is(under(hold, new Holder.Reported(hold.cap())));
             case Event.FOUND_STOPPED -> foundStopped(hold);
             case Event.ENDED -> Next.GONE;
             case Event.GIVEN_AWAY -> givenAway(hold);
@@ -226,12 +226,12 @@ public final class HoldMachine {
     private static Hold heldOver(Hold hold, Moment now) {
         long base = Math.min(now.base(), now.times().base(now.bootNanos()));
         long anchor = hold.anchor(base);
-        return under(hold, new Tenure.HeldOver(hold.guard().hasDeadline() ? anchor : Math.max(anchor, base)));
+        return under(hold, new Holder.HeldOver(hold.guard().hasDeadline() ? anchor : Math.max(anchor, base)));
     }
 
     private static Hold ofLastDaemon(Hold written, Moment now) {
         long anchor = written.anchor(now.base());
-        return under(written, new Tenure.HeldOver(anchor == Hold.NEVER ? now.bootNanos() : anchor));
+        return under(written, new Holder.HeldOver(anchor == Hold.NEVER ? now.bootNanos() : anchor));
     }
 
     /**
@@ -264,12 +264,12 @@ public final class HoldMachine {
         return hold.stage() == awaitedIn ? then : is(hold);
     }
 
-    private static Hold under(Hold hold, Tenure tenure) {
-        return new Hold(hold.terms(), hold.stage(), tenure);
+    private static Hold under(Hold hold, Holder holder) {
+        return new Hold(hold.terms(), hold.stage(), holder);
     }
 
     private static Next in(Hold hold, Stage stage) {
-        return is(new Hold(hold.terms(), stage, hold.tenure()));
+        return is(new Hold(hold.terms(), stage, hold.holder()));
     }
 
     private static Next is(Hold hold) {

@@ -79,7 +79,7 @@ public final class ResourceActions {
         } else if (node.is(Node.Flag.PENDING) && !action.task().equals(Task.LRM_DELETE)) {
             action.clear(GraphAction.Flag.RUNNABLE);
         } else if (needsQuorum(action, resource)) {
-            switch (verdict(cluster, resource)) {
+            switch (effectOfQuorum(cluster, resource)) {
                 case MAY_RUN -> action.set(GraphAction.Flag.RUNNABLE);
                 case MUST_NOT -> action.clear(GraphAction.Flag.RUNNABLE);
                 case AS_IT_WAS -> {
@@ -115,7 +115,7 @@ public final class ResourceActions {
     }
 
     /** The effect of quorum on a start or promote. */
-    private enum QuorumVerdict {
+    private enum QuorumEffect {
         MAY_RUN, MUST_NOT, AS_IT_WAS
     }
 
@@ -123,9 +123,9 @@ public final class ResourceActions {
      * With no-quorum-policy=freeze, the action of a resource that runs in its role is unchanged, as in
      * Pacemaker.
      */
-    private static QuorumVerdict verdict(Cluster cluster, ScheduledResource resource) {
+    private static QuorumEffect effectOfQuorum(Cluster cluster, ScheduledResource resource) {
         if (cluster.hasQuorum()) {
-            return QuorumVerdict.MAY_RUN;
+            return QuorumEffect.MAY_RUN;
         }
         var mayRun = switch (cluster.noQuorum()) {
             case STOP -> false;
@@ -135,9 +135,9 @@ public final class ResourceActions {
             case IGNORE, FENCE -> true;
         };
         if (!mayRun) {
-            return QuorumVerdict.MUST_NOT;
+            return QuorumEffect.MUST_NOT;
         }
-        return cluster.noQuorum() == NoQuorum.FREEZE ? QuorumVerdict.AS_IT_WAS : QuorumVerdict.MAY_RUN;
+        return cluster.noQuorum() == NoQuorum.FREEZE ? QuorumEffect.AS_IT_WAS : QuorumEffect.MAY_RUN;
     }
 
     private static boolean mayStayUnpromoted(ScheduledResource resource) {

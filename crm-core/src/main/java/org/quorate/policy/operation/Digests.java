@@ -26,7 +26,7 @@ import org.quorate.policy.cluster.ScheduledResource;
 public final class Digests {
 
     /** The result of comparing a recorded operation with the configuration. */
-    public enum Verdict {
+    public enum Comparison {
         SAME,
         /** The parameters of a recurring operation changed. It is rescheduled. */
         DIFFERENT,
@@ -79,41 +79,41 @@ public final class Digests {
      *
      * @param node where the operation ran
      */
-    public Verdict compare(Primitive resource, HistoryEntry entry, Node node) {
-        var told = recordedVerdict(entry);
+    public Comparison compare(Primitive resource, HistoryEntry entry, Node node) {
+        var told = recordedComparison(entry);
         if (told != null) {
             return told;
         }
-        var verdict = compareAll(resource, entry, node);
-        if (verdict == Verdict.SAME || isOnlySecretDifferent(resource, entry.detail().xml(), node)) {
-            return Verdict.SAME;
+        var comparison = compareAll(resource, entry, node);
+        if (comparison == Comparison.SAME || isOnlySecretDifferent(resource, entry.detail().xml(), node)) {
+            return Comparison.SAME;
         }
-        if (entry.intervalMs() > 0 || verdict == Verdict.NEEDS_RESTART) {
-            return verdict;
+        if (entry.intervalMs() > 0 || comparison == Comparison.NEEDS_RESTART) {
+            return comparison;
         }
         return entry.detail().xml().attribute("op-restart-digest").isPresent()
                 && settings.parametersOf(resource, entry.task(), 0).isEmpty()
-                        ? Verdict.RELOADABLE
-                        : Verdict.NEEDS_RESTART;
+                        ? Comparison.RELOADABLE
+                        : Comparison.NEEDS_RESTART;
     }
 
     /** Whether any parameter differs, including secret ones. If so, a recorded failure no longer counts. */
     public boolean differs(Primitive resource, HistoryEntry entry, Node node) {
-        var told = recordedVerdict(entry);
-        return (told == null ? compareAll(resource, entry, node) : told) != Verdict.SAME;
+        var told = recordedComparison(entry);
+        return (told == null ? compareAll(resource, entry, node) : told) != Comparison.SAME;
     }
 
     /** The verdict stored in the entry; null if the writer of the CIB did not compare the definitions. */
-    private static @Nullable Verdict recordedVerdict(HistoryEntry entry) {
+    private static @Nullable Comparison recordedComparison(HistoryEntry entry) {
         return switch (entry.detail().xml().attribute(DEFINITION, "")) {
-            case SAME -> Verdict.SAME;
-            case CHANGED -> entry.intervalMs() == 0 ? Verdict.NEEDS_RESTART : Verdict.DIFFERENT;
-            case RELOADABLE -> Verdict.RELOADABLE;
+            case SAME -> Comparison.SAME;
+            case CHANGED -> entry.intervalMs() == 0 ? Comparison.NEEDS_RESTART : Comparison.DIFFERENT;
+            case RELOADABLE -> Comparison.RELOADABLE;
             default -> null;
         };
     }
 
-    private Verdict compareAll(Primitive resource, HistoryEntry entry, Node node) {
+    private Comparison compareAll(Primitive resource, HistoryEntry entry, Node node) {
         var all = parameters(resource, entry.task(), entry.intervalMs(), node);
         all.putAll(settings.parametersOf(resource, entry.task(), entry.intervalMs()));
         return compare(all, entry.detail().xml());
@@ -152,16 +152,16 @@ public final class Digests {
                 .or(() -> Optional.ofNullable(ActiveNode.of(container).node())));
     }
 
-    private Verdict compare(SortedMap<String, String> all, Element recorded) {
+    private Comparison compare(SortedMap<String, String> all, Element recorded) {
         var restart = recorded.attribute("op-restart-digest");
         var restarting = restarting(all, recorded);
         var digest = digest(all);
         if (restart.isPresent()
                 && !restart.get().equals(restarting.equals(all) ? digest : digest(restarting))) {
-            return Verdict.NEEDS_RESTART;
+            return Comparison.NEEDS_RESTART;
         }
         var isSame = recorded.attribute("op-digest").filter(digest::equals).isPresent();
-        return isSame ? Verdict.SAME : Verdict.DIFFERENT;
+        return isSame ? Comparison.SAME : Comparison.DIFFERENT;
     }
 
     /** The parameters that need a restart: those that the entry lists, or all if it has no list. */

@@ -204,7 +204,9 @@ public final class Owners {
                 : owner;
     }
 
-    /** Applies a demote or probe that showed a globally unique instance unpromoted, unless a promote may run. */
+    /**
+     * Applies a demote or probe that showed a globally unique instance unpromoted, unless a promote may run.
+     */
     public static ResourceStatus demoted(ClusterState state, Run run, ActionId by) {
         var status = state.resource(run.resource());
         return unfinished(state, run, other -> other.task() == Work.Task.PROMOTE).stream()

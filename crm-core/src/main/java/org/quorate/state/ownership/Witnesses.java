@@ -55,8 +55,8 @@ public final class Witnesses {
     }
 
     /**
-     * Whether a verdict would prove that nothing runs on the node. A live migration can also reach its next
-     * boot, which no verdict binds.
+     * Whether a poison pill would prove that nothing runs on the node. A live migration can also reach its
+     * next boot, which no poison pill binds.
      */
     public static boolean canFence(ClusterState state, NodeName node) {
         return standing(state, node).hasSubmitted()
@@ -135,7 +135,7 @@ public final class Witnesses {
 
     /**
      * Ends the leases of the nodes that the adopted transition fences by the witness. A member that cannot
-     * read its verdict would feed its watchdog on those.
+     * read its poison pill would feed its watchdog on those.
      */
     public static ClusterState withTargetsLost(ClusterState before, Instant at) {
         var state = before;
@@ -154,8 +154,8 @@ public final class Witnesses {
     }
 
     /**
-     * Whether that boot may not join, because it would void a verdict. It holds for any device, because the
-     * witness can be deleted while it fences.
+     * Whether that boot may not join, because it would void a poison pill. It holds for any device, because
+     * the witness can be deleted while it fences.
      */
     public static boolean isBarred(ClusterState state, NodeName node, Boot boot) {
         return isOfBoot(standing(state, node), boot)

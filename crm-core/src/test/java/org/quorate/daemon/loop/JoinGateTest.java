@@ -39,15 +39,15 @@ class JoinGateTest {
         var membership = new Heard();
         membership.ages.put(N2, Duration.ofMillis(80));
 
-        assertThat(verdict(membership)).isCompletedWithValue(JoinGate.Verdict.READY);
+        assertThat(readiness(membership)).isCompletedWithValue(JoinGate.Readiness.READY);
     }
 
     @Test
     void holdsBackANodeThatHearsOnlyItself() throws Exception {
-        var verdict = verdict(new Heard());
+        var readiness = readiness(new Heard());
 
-        assertThat(verdict).isNotDone();
-        assertThat(verdict.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Verdict.NOT_READY);
+        assertThat(readiness).isNotDone();
+        assertThat(readiness.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Readiness.NOT_READY);
     }
 
     @Test
@@ -56,17 +56,17 @@ class JoinGateTest {
         membership.ages.put(N2, Duration.ofSeconds(31));
         membership.ages.put(N3, Duration.ofSeconds(45));
 
-        assertThat(verdict(membership).get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Verdict.NOT_READY);
+        assertThat(readiness(membership).get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Readiness.NOT_READY);
     }
 
     @Test
     void asksAsSoonAsAMajorityIsHeard() throws Exception {
         var membership = new Heard();
-        var verdict = verdict(membership);
+        var readiness = readiness(membership);
 
         membership.ages.put(N3, Duration.ofMillis(1));
 
-        assertThat(verdict.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Verdict.READY);
+        assertThat(readiness.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Readiness.READY);
     }
 
     @Test
@@ -74,12 +74,12 @@ class JoinGateTest {
         var membership = new Heard();
         membership.ages.put(N2, Duration.ofMillis(1));
         membership.counts = false;
-        var verdict = verdict(membership);
-        assertThat(verdict).isNotDone();
+        var readiness = readiness(membership);
+        assertThat(readiness).isNotDone();
 
         membership.counts = true;
 
-        assertThat(verdict.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Verdict.READY);
+        assertThat(readiness.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Readiness.READY);
     }
 
     @Test
@@ -88,21 +88,21 @@ class JoinGateTest {
         membership.ages.put(N2, Duration.ofMillis(1));
         membership.ages.put(N3, Duration.ofMillis(1));
 
-        var verdict = verdict(membership, Set.of(N2, N3));
+        var readiness = readiness(membership, Set.of(N2, N3));
 
-        assertThat(verdict.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Verdict.NOT_READY);
+        assertThat(readiness.get(5, TimeUnit.SECONDS)).isEqualTo(JoinGate.Readiness.NOT_READY);
     }
 
-    private static CompletableFuture<JoinGate.Verdict> verdict(Membership membership) {
-        return verdict(membership, Set.of(N1, N2, N3));
+    private static CompletableFuture<JoinGate.Readiness> readiness(Membership membership) {
+        return readiness(membership, Set.of(N1, N2, N3));
     }
 
-    private static CompletableFuture<JoinGate.Verdict> verdict(Membership membership,
+    private static CompletableFuture<JoinGate.Readiness> readiness(Membership membership,
             Set<NodeName> voters) {
-        var verdict = new CompletableFuture<JoinGate.Verdict>();
+        var readiness = new CompletableFuture<JoinGate.Readiness>();
         new JoinGate(N1, () -> voters, () -> Duration.ofMillis(500), membership, () -> false)
-                .await(verdict::complete);
-        return verdict;
+                .await(readiness::complete);
+        return readiness;
     }
 
     /** A fake membership in which the test controls which voters are heard. */

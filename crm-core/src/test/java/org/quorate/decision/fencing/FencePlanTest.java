@@ -52,8 +52,8 @@ class FencePlanTest {
         story.apply(new Command.SilenceNoted(n(node), story.node(node).changedAt(), Graces.DEFAULT, NOON));
     }
 
-    private FenceVerdict.Possible attemptOn(String node) {
-        return (FenceVerdict.Possible) plan().verdict(n(node)).orElseThrow();
+    private FenceFeasibility.Possible attemptOn(String node) {
+        return (FenceFeasibility.Possible) plan().feasibility(n(node)).orElseThrow();
     }
 
     @Test
@@ -120,7 +120,8 @@ class FencePlanTest {
 
         ranASecondLater(start("n2", 1, "fencer"), exit);
 
-        assertThat(plan().verdict(n("n1")).orElseThrow() instanceof FenceVerdict.Paused).isEqualTo(isPaused);
+        assertThat(plan().feasibility(n("n1")).orElseThrow() instanceof FenceFeasibility.Paused)
+                .isEqualTo(isPaused);
     }
 
     @Test
@@ -225,9 +226,9 @@ class FencePlanTest {
         ranASecondLater(start("n2", 1, "fencer"), 0);
 
         ranASecondLater(fence("n1", 1, "n2"), 1);
-        assertThat(plan().verdict(n("n1"))).containsInstanceOf(FenceVerdict.Possible.class);
+        assertThat(plan().feasibility(n("n1"))).containsInstanceOf(FenceFeasibility.Possible.class);
         ranASecondLater(fence("n1", 1, "n2"), 1);
-        assertThat(plan().verdict(n("n1"))).containsInstanceOf(FenceVerdict.Paused.class);
+        assertThat(plan().feasibility(n("n1"))).containsInstanceOf(FenceFeasibility.Paused.class);
     }
 
     private void ranASecondLater(Work work, int exit) {

@@ -16,7 +16,7 @@ import org.quorate.decision.rehearsal.Fate;
 import org.quorate.decision.rehearsal.Loss;
 import org.quorate.decision.rehearsal.Rehearsal;
 import org.quorate.decision.rehearsal.Survival;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.Story;
 import org.quorate.state.work.Work;
 import org.quorate.witness.WitnessFixture;
@@ -26,19 +26,19 @@ class WitnessUseTest extends WitnessFixture {
 
     @Test
     void itCountsOnlyAgainstANodeThatHasSubmitted() {
-        assertThat(Shots.at(story.state(), N1, N2, NOON)).isEmpty();
+        assertThat(PeerFencing.at(story.state(), N1, N2, NOON)).isEmpty();
         assertThat(WitnessUse.troubles(story.state(), NOON)).containsOnlyKeys(N1, N2);
 
         submitAll();
 
-        assertThat(Shots.at(story.state(), N1, N2, NOON)).singleElement()
+        assertThat(PeerFencing.at(story.state(), N1, N2, NOON)).singleElement()
                 .satisfies(shot -> assertThat(shot.on()).isEmpty());
         assertThat(WitnessUse.troubles(story.state(), NOON)).isEmpty();
         assertThat(UnprovenDevices.unguarded(story.state(), NOON)).isEmpty();
     }
 
     @Test
-    void aVerdictNeedsTheSubmissionInEveryStateOfTheLog() {
+    void aPillNeedsTheSubmissionInEveryStateOfTheLog() {
         submitAll();
         var submitted = story.state();
         story.apply(report(N2, Optional.empty(), ""));
@@ -55,11 +55,11 @@ class WitnessUseTest extends WitnessFixture {
     @Test
     void theSecondNodeWaitsTwoSecondsUnlessItAlsoHasAPowerSwitch() {
         submitAll();
-        assertThat(Shots.silenceNeeded(story.state(), N2, N1, NOON)).hasMillis(7500);
+        assertThat(PeerFencing.silenceNeeded(story.state(), N2, N1, NOON)).hasMillis(7500);
 
         story.crm("primitive power stonith:fence_lab");
 
-        assertThat(Shots.silenceNeeded(story.state(), N2, N1, NOON)).hasMillis(20_500);
+        assertThat(PeerFencing.silenceNeeded(story.state(), N2, N1, NOON)).hasMillis(20_500);
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class WitnessUseTest extends WitnessFixture {
         story.started("n1", 2, "db");
         submitAll();
 
-        assertThat(DrillForecast.ofNode(survival(), Mishap.FENCE, N1).fates()).singleElement()
+        assertThat(DrillForecast.ofNode(survival(), DrillFault.FENCE, N1).fates()).singleElement()
                 .satisfies(fate -> assertThat(fate.back()).as(fate.toString()).isPresent());
     }
 
@@ -123,7 +123,7 @@ class WitnessUseTest extends WitnessFixture {
         assertThat(WitnessUse.device(
                 story.crm("primitive witness stonith:witness meta target-role=Stopped").state(), N1, NOON))
                 .isEmpty();
-        assertThat(Shots.obstacle(story.state().configuration(), N2, NOON, true))
+        assertThat(PeerFencing.obstacle(story.state().configuration(), N2, NOON, true))
                 .contains("no fence device covers n2");
     }
 

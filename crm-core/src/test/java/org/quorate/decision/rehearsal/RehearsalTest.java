@@ -33,7 +33,7 @@ import org.quorate.policy.play.Simulation;
 import org.quorate.policy.play.WhatIf;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.OpRecord;
 import org.quorate.state.Story;
@@ -217,7 +217,7 @@ class RehearsalTest {
                 + "location home web 10: n1").state();
         var survival = untimed(started(state, "n1", NOON.plusSeconds(60), Duration.ofSeconds(1)), NOON);
 
-        var forecast = DrillForecast.ofNode(survival, Mishap.SILENCE, n("n1"));
+        var forecast = DrillForecast.ofNode(survival, DrillFault.SILENCE, n("n1"));
 
         var web = forecast.fates().stream().filter(fate -> fate.service().equals(r("web"))).findFirst();
         assertThat(web.flatMap(Fate::back).orElseThrow().after())
@@ -263,7 +263,7 @@ class RehearsalTest {
     void aKilledDaemonInterruptsADiskOnlyIfItComesBackLate() {
         var survival = untimed(running(3, DISK, DEVICE), NOON);
 
-        var forecast = DrillForecast.ofNode(survival, Mishap.DAEMON, n("n1"));
+        var forecast = DrillForecast.ofNode(survival, DrillFault.DAEMON, n("n1"));
 
         assertThat(forecast.outages()).containsOnlyKeys(r("db"));
         assertThat(forecast.ifLate(survival, n("n1"))).containsOnlyKeys(DISK.id());

@@ -135,7 +135,7 @@ class GuardianHoldsTest {
     @Test
     void aHeldOverResourceIsDueAtItsCapWhateverTheBase() throws IOException {
         var capped = new Hold(SampleHolds.of(Guard.STOP, ZERO).terms(), Hold.Stage.RUNNING,
-                new Hold.Tenure.Reported(Posix.bootTime().toNanos()));
+                new Hold.Holder.Reported(Posix.bootTime().toNanos()));
 
         files.write(SampleHolds.orders(LONG, Map.of("web", capped, "db", SampleHolds.of(Guard.STOP, ZERO))));
 

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.quorate.node.isolation.Hold.Holder;
 import org.quorate.node.isolation.Hold.Holding;
 import org.quorate.node.isolation.Hold.Stage;
-import org.quorate.node.isolation.Hold.Tenure;
 import org.quorate.node.isolation.HoldMachine.Effect;
 import org.quorate.node.isolation.HoldMachine.Event;
 import org.quorate.node.isolation.HoldMachine.Input;
@@ -32,7 +32,7 @@ class HoldMachineTest {
     private static final IsolationTimes TIMES = new IsolationTimes(ClusterState.EMPTY.configuration());
     private static final long ANCHOR = Duration.ofSeconds(10).toNanos();
     private static final long HOUR = Duration.ofHours(1).toNanos();
-    private static final Tenure OLD = new Tenure.HeldOver(ANCHOR);
+    private static final Holder OLD = new Holder.HeldOver(ANCHOR);
     private static final Moment EARLY = new Moment(0, ANCHOR, TIMES, true, false);
     private static final Moment LATE = new Moment(HOUR, ANCHOR, TIMES, false, false);
     private static final HoldTerms PAUSABLE = terms(Guard.PAUSE, Holding.START);
@@ -40,18 +40,18 @@ class HoldMachineTest {
     private static final HoldTerms WATCHED = terms(Guard.WATCHDOG, Holding.START);
 
     private static final List<Row> ROWS = List.of(
-            new Row(Event.TIME_PASSED, "due, guard PAUSE", PAUSABLE, Tenure.CURRENT, LATE),
-            new Row(Event.TIME_PASSED, "due, other guards", STOPPABLE, Tenure.CURRENT, LATE),
-            new Row(Event.CLOSED, "guard PAUSE", PAUSABLE, Tenure.CURRENT, EARLY),
-            new Row(Event.CLOSED, "other guards", STOPPABLE, Tenure.CURRENT, EARLY),
+            new Row(Event.TIME_PASSED, "due, guard PAUSE", PAUSABLE, Holder.CURRENT, LATE),
+            new Row(Event.TIME_PASSED, "due, other guards", STOPPABLE, Holder.CURRENT, LATE),
+            new Row(Event.CLOSED, "guard PAUSE", PAUSABLE, Holder.CURRENT, EARLY),
+            new Row(Event.CLOSED, "other guards", STOPPABLE, Holder.CURRENT, EARLY),
             Row.of(Event.PAUSED), Row.of(Event.NOT_PAUSED),
-            new Row(Event.LEASE_HELD, "not held over", PAUSABLE, Tenure.CURRENT, EARLY),
+            new Row(Event.LEASE_HELD, "not held over", PAUSABLE, Holder.CURRENT, EARLY),
             Row.of(Event.RESUMED), Row.of(Event.NOT_RESUMED), Row.of(Event.RELEASE), Row.of(Event.KILLED),
             new Row(Event.RELEASED, "held over, guard WATCHDOG", WATCHED, OLD, EARLY),
             new Row(Event.RELEASED, "held over, only demoted", terms(Guard.STOP, Holding.PROMOTION), OLD,
                     EARLY),
-            new Row(Event.RELEASED, "otherwise", WATCHED, Tenure.CURRENT, EARLY),
-            new Row(Event.INCARNATION_ENDED, "", PAUSABLE, Tenure.CURRENT, EARLY),
+            new Row(Event.RELEASED, "otherwise", WATCHED, Holder.CURRENT, EARLY),
+            new Row(Event.INCARNATION_ENDED, "", PAUSABLE, Holder.CURRENT, EARLY),
             Row.of(Event.FOUND), Row.of(Event.FOUND_STOPPED), Row.of(new HoldMachine.Granted(PAUSABLE)),
             Row.of(Event.GIVEN_AWAY), Row.of(Event.GIVEN_AWAY_IN_MAINTENANCE), Row.of(Event.ENDED),
             new Row(Event.INHERITED, "before the deadline", PAUSABLE, OLD, EARLY),
@@ -60,7 +60,7 @@ class HoldMachineTest {
             new Row(Event.INHERITED_WITH_A_PAUSE, "before the deadline", PAUSABLE, OLD, EARLY),
             new Row(Event.INHERITED_WITH_A_PAUSE, "after it", PAUSABLE, OLD, LATE));
 
-    private record Row(Input input, String when, HoldTerms terms, Tenure tenure, Moment now) {
+    private record Row(Input input, String when, HoldTerms terms, Holder holder, Moment now) {
 
         static Row of(Input input) {
             return new Row(input, "", PAUSABLE, OLD, EARLY);
@@ -69,7 +69,7 @@ class HoldMachineTest {
         String text() {
             var name = input instanceof Event event ? event.name() : input.getClass().getSimpleName();
             return line("`" + name + "`" + (when.isEmpty() ? "" : ", " + when), stage -> {
-                var hold = new Hold(terms, stage, tenure);
+                var hold = new Hold(terms, stage, holder);
                 return attempt(hold, input, now).map(next -> cell(hold, next)).orElse("refused");
             });
         }
@@ -99,10 +99,10 @@ class HoldMachineTest {
             return "gone";
         }
         var after = next.hold().get();
-        var tenure = switch (after.tenure()) {
-            case Tenure.Current _ -> "given back";
-            case Tenure.HeldOver _ -> "held over";
-            case Tenure.Reported _ -> "reported";
+        var holder = switch (after.holder()) {
+            case Holder.Current _ -> "given back";
+            case Holder.HeldOver _ -> "held over";
+            case Holder.Reported _ -> "reported";
         };
         var effect = switch (next.effect()) {
             case Effect.Nothing _ -> "";
@@ -112,7 +112,7 @@ class HoldMachineTest {
             case Effect.Stop _ -> "*stop*";
         };
         return Stream.of(after.stage() == before.stage() ? "" : after.stage().name(),
-                after.tenure().equals(before.tenure()) ? "" : tenure, effect)
+                after.holder().equals(before.holder()) ? "" : holder, effect)
                 .filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     }
 
@@ -121,8 +121,8 @@ class HoldMachineTest {
         var holds = Stream.of(Guard.values())
                 .flatMap(guard -> Stream.of(Holding.values()).map(holding -> terms(guard, holding)))
                 .flatMap(terms -> Stream.of(Stage.values())
-                        .flatMap(stage -> Stream.of(Tenure.CURRENT, OLD, new Tenure.Reported(ANCHOR))
-                                .map(tenure -> new Hold(terms, stage, tenure))));
+                        .flatMap(stage -> Stream.of(Holder.CURRENT, OLD, new Holder.Reported(ANCHOR))
+                                .map(holder -> new Hold(terms, stage, holder))));
         holds.forEach(hold -> {
             for (var now : List.of(EARLY, LATE, new Moment(HOUR, 2 * HOUR, TIMES, true, false))) {
                 Stream.of(Event.values()).flatMap(event -> attempt(hold, event, now).stream())

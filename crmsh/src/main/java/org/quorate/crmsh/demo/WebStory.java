@@ -64,7 +64,7 @@ final class WebStory {
         first.revive();
         display.event(first.name(), "has power again, its daemon starts");
         stage.cluster().startDaemon(first);
-        record("the node comes back", back, "stays on " + awaitReunion());
+        record("the node comes back", back, "stays on " + awaitMerge());
 
         Stage.pause(pauseMs);
         part("The active node's cable is pulled: it hears neither peer nor gateway, and lets go");
@@ -76,12 +76,12 @@ final class WebStory {
                 () -> !second.exec("ip", "address").text().contains(WebVip.ADDRESS));
         display.event(second.name(), "has given the address up; its cable is plugged in again");
         second.healLink();
-        var serves = awaitReunion();
+        var serves = awaitMerge();
         record("the cable of the node that serves is pulled", cut, serves + " took over");
     }
 
     /** Returns the node that serves then. */
-    private String awaitReunion() throws IOException {
+    private String awaitMerge() throws IOException {
         stage.await("both nodes have quorum, and have settled", START_LIMIT,
                 () -> stage.lab().nodes().stream()
                         .allMatch(node -> stage.cluster().status(node).map(View::of)

@@ -12,8 +12,8 @@ import org.quorate.pair.PairController;
 import org.quorate.pair.PairController.Step;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
+import org.quorate.pair.PairInputs;
 import org.quorate.pair.PairState;
-import org.quorate.pair.Sight;
 import org.quorate.simulation.world.Seams;
 import org.quorate.simulation.world.Site;
 import org.quorate.state.Command.WentAlone;
@@ -59,16 +59,16 @@ final class PairDecisions {
     private Decision decide(Host host, Replica replica) {
         var site = site(host);
         var names = instance.machines().keySet();
-        var sight = seams.seen(site, new Sight(host.applied.state(), instance.voters(),
+        var inputs = seams.seen(site, new PairInputs(host.applied.state(), instance.voters(),
                 new MembershipView(new TreeMap<>(), new TreeMap<>(), SILENCE, true), false,
                 new Leadership.NoLeader(), names, new TreeMap<>(),
-                new Sight.Own(replica.hasJoined(), host.daemon.local().isLeaving(), true)));
+                new PairInputs.Own(replica.hasJoined(), host.daemon.local().isLeaving(), true)));
         BiFunction<Step, PairEvent, Step> then = (before, event) -> PairController.step(before.state(),
-                seams.heard(site, event), sight, HostSite.WALL, SILENCE.toNanos());
+                seams.heard(site, event), inputs, HostSite.WALL, SILENCE.toNanos());
         var closed = new PairEvent.Closed(replica.stored().commandsAfter(host.applied), names,
                 replica.stored().index());
 
-        var watching = PairController.step(PairState.initial(host.name, 0), new PairEvent.Looked(), sight,
+        var watching = PairController.step(PairState.initial(host.name, 0), new PairEvent.Looked(), inputs,
                 HostSite.WALL, 0);
         var due = then.apply(then.apply(watching, new PairEvent.Looked()), closed);
         var forced = then.apply(then.apply(watching, new PairEvent.ForceAsked("root")), closed);

@@ -10,7 +10,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.simulation.environment.Dice;
 
-/** Gives a drawn scenario a witness, watchdogs, and troubles that last long enough for a verdict. */
+/** Gives a drawn scenario a witness, watchdogs, and troubles that last long enough for a poison pill. */
 public record WitnessDraw(Dice dice, Scenario drawn) {
 
     private static final Duration CHAOS = Duration.ofSeconds(30);

@@ -21,7 +21,7 @@ import org.quorate.state.ConfigurationChange.Origin;
 import org.quorate.state.NodeStatus;
 import org.quorate.state.Voter;
 import org.quorate.state.ownership.FeatureLevel;
-import org.quorate.witness.WitnessSight;
+import org.quorate.witness.WitnessInputs;
 
 /** A log that both nodes have stored, up to one entry. Equal logs are the same object. */
 final class WitnessLog {
@@ -33,15 +33,16 @@ final class WitnessLog {
 
     private final Seams seams;
     private final List<ClusterState> states;
-    private final List<WitnessSight> sights;
+    private final List<WitnessInputs> allInputs;
     private final Map<Command, WitnessLog> next = new HashMap<>();
 
     private WitnessLog(Seams seams, List<ClusterState> states) {
         this.seams = seams;
         this.states = states;
-        sights = NODES.stream()
-                .map(node -> WitnessSight.of(states.getLast(),
-                        new WitnessSight.Self(node, node.value(), "boot", SimulatedWatchdog.RESET_TAKES), AT))
+        allInputs = NODES.stream()
+                .map(node -> WitnessInputs.of(states.getLast(),
+                        new WitnessInputs.Self(node, node.value(), "boot", SimulatedWatchdog.RESET_TAKES),
+                        AT))
                 .toList();
     }
 
@@ -67,8 +68,8 @@ final class WitnessLog {
         return states.getLast();
     }
 
-    WitnessSight sight(int node) {
-        return sights.get(node);
+    WitnessInputs inputs(int node) {
+        return allInputs.get(node);
     }
 
     /** The states from the one that a node has applied. */

@@ -57,7 +57,8 @@ record WitnessMoves(WitnessCase searched, Seams seams) {
         }
         for (var late : scene.late()) {
             var copies = new ArrayList<>(scene.copies());
-            copies.set(late.copy(), copies.get(late.copy()).after(late.write(), scene.log().sight(0).self()));
+            copies.set(late.copy(),
+                    copies.get(late.copy()).after(late.write(), scene.log().inputs(0).self()));
             moves.add(new Move("an old write lands",
                     scene.with(copies, scene.late().stream().filter(other -> !other.equals(late)).toList())));
         }
@@ -187,7 +188,7 @@ record WitnessMoves(WitnessCase searched, Seams seams) {
         var answered = new ArrayList<WitnessCopy>();
         for (int copy = 0; copy < copies.size(); copy++) {
             if ((failing & (1 << copy)) == 0) {
-                copies.set(copy, copies.get(copy).after(request, scene.log().sight(node).self()));
+                copies.set(copy, copies.get(copy).after(request, scene.log().inputs(node).self()));
                 answered.add(copies.get(copy));
             } else if (request instanceof WitnessEffect.Write) {
                 late.add(new WitnessScene.LateWrite(copy, request));
@@ -226,7 +227,7 @@ record WitnessMoves(WitnessCase searched, Seams seams) {
     private WitnessScene told(WitnessScene scene, int node, WitnessEvent event) {
         var side = scene.sides().get(node);
         long now = scene.now();
-        var step = seams.step(side.own(), event, side.applied().sight(node),
+        var step = seams.step(side.own(), event, side.applied().inputs(node),
                 new Leases(side.leaseAt() == now, side.leaseAt(), _ -> scene.sides().get(1 - node).leaseAt()),
                 now);
         var open = new ArrayList<>(side.open());

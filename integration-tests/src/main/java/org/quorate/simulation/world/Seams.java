@@ -16,7 +16,7 @@ import org.quorate.node.NodeEffect;
 import org.quorate.node.NodeEvent;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
-import org.quorate.pair.Sight;
+import org.quorate.pair.PairInputs;
 import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -25,7 +25,7 @@ import org.quorate.status.Lapse;
 import org.quorate.witness.Leases;
 import org.quorate.witness.WitnessController;
 import org.quorate.witness.WitnessEvent;
-import org.quorate.witness.WitnessSight;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessState;
 
 /**
@@ -94,8 +94,8 @@ public class Seams {
     }
 
     /** What the pair's controller is shown. */
-    public Sight seen(Site by, Sight sight) {
-        return sight;
+    public PairInputs seen(Site by, PairInputs inputs) {
+        return inputs;
     }
 
     public PairEvent heard(Site by, PairEvent event) {
@@ -146,9 +146,9 @@ public class Seams {
         return false;
     }
 
-    public WitnessController.Step step(WitnessState state, WitnessEvent event, WitnessSight sight,
+    public WitnessController.Step step(WitnessState state, WitnessEvent event, WitnessInputs inputs,
             Leases leases, long now) {
-        return WitnessController.step(state, event, sight, leases, now);
+        return WitnessController.step(state, event, inputs, leases, now);
     }
 
     /** Whether an object store takes a write whatever its condition. */

@@ -13,8 +13,8 @@ import org.quorate.pair.LoneStart;
 import org.quorate.pair.PairController;
 import org.quorate.pair.PairEffect;
 import org.quorate.pair.PairEvent;
+import org.quorate.pair.PairInputs;
 import org.quorate.pair.PairState;
-import org.quorate.pair.Sight;
 import org.quorate.state.Warrant;
 import org.quorate.state.ownership.Pairs;
 
@@ -55,20 +55,20 @@ final class SimulatedPairKeeper {
 
     /** The operator types force-quorum, and gives up if it says that something may be lost. */
     void force() {
-        if (ForcedQuorum.of(sight(), machine.name(), daemon.wall()).warrant() == Warrant.CONFIRMED) {
+        if (ForcedQuorum.of(inputs(), machine.name(), daemon.wall()).warrant() == Warrant.CONFIRMED) {
             step(new PairEvent.ForceAsked("root"));
         }
     }
 
     boolean awaitsPeer() {
-        return LoneStart.of(sight(), machine.name(), daemon.wall()).isPresent();
+        return LoneStart.of(inputs(), machine.name(), daemon.wall()).isPresent();
     }
 
     void vouch() {
         isVouchedFor = true;
     }
 
-    private Sight sight() {
+    private PairInputs inputs() {
         var own = daemon.state().nodes().get(machine.name());
         if (own != null && own.life().equals(daemon.loops().local().self().life())) {
             machine.noteJoin();
@@ -78,15 +78,15 @@ final class SimulatedPairKeeper {
         boolean hearsPeer = Pairs.peer(daemon.state(), machine.name())
                 .filter(peer -> JoinConditions.isRejoining(peer, heartbeats.view(daemon.boot()), detection))
                 .isPresent();
-        return world.seams().seen(daemon, new Sight(daemon.state(), world.voterAdmin().atSetUp(),
+        return world.seams().seen(daemon, new PairInputs(daemon.state(), world.voterAdmin().atSetUp(),
                 heartbeats.view(daemon.boot()), daemon.boot() < heartbeats.leaseUntil(), daemon.leadership(),
                 machine.disk().peers().keySet(), new TreeMap<>(),
-                new Sight.Own(machine.hasJoined(), daemon.loops().local().isLeaving(),
+                new PairInputs.Own(machine.hasJoined(), daemon.loops().local().isLeaving(),
                         isVouchedFor || machine.hasJoined() || hearsPeer)));
     }
 
     private void step(PairEvent event) {
-        var step = PairController.step(state, world.seams().heard(daemon, event), sight(), daemon.wall(),
+        var step = PairController.step(state, world.seams().heard(daemon, event), inputs(), daemon.wall(),
                 daemon.boot());
         state = step.state();
         steps++;

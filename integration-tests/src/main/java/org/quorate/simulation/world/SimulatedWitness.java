@@ -12,8 +12,8 @@ import org.quorate.simulation.scenario.Trouble;
 import org.quorate.simulation.scenario.WitnessKind;
 import org.quorate.witness.Duty;
 import org.quorate.witness.WitnessEffect;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessReading;
-import org.quorate.witness.WitnessSight;
 
 /** The disks or the object of the witness, and the watchdogs of the machines that have submitted to it. */
 final class SimulatedWitness {
@@ -44,7 +44,7 @@ final class SimulatedWitness {
     }
 
     /** Sends a request to every copy. It can arrive after the answer, and after its sender's death. */
-    void ask(WitnessEffect request, WitnessSight.Self by, Consumer<WitnessReading> told) {
+    void ask(WitnessEffect request, WitnessInputs.Self by, Consumer<WitnessReading> told) {
         var answered = new TreeMap<Integer, WitnessCopy>();
         long last = 0;
         for (int each = 0; each < copies.size(); each++) {

@@ -13,7 +13,7 @@ import org.quorate.witness.Leases;
 import org.quorate.witness.WitnessController;
 import org.quorate.witness.WitnessEffect;
 import org.quorate.witness.WitnessEvent;
-import org.quorate.witness.WitnessSight;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessState;
 
 /** Steps the {@link WitnessController} of one life, and performs its effects as the daemon does. */
@@ -27,7 +27,7 @@ final class SimulatedWitnessKeeper {
     private final World world;
     private final Map<Long, Consumer<FenceOutcome>> orderers = new HashMap<>();
     private WitnessState state;
-    private WitnessSight sight;
+    private WitnessInputs inputs;
     private long askedAt = Duty.LONG_AGO;
     private long wakeAt = Long.MAX_VALUE;
     private long lastTicket = FIRST_TICKET;
@@ -38,7 +38,7 @@ final class SimulatedWitnessKeeper {
         world = machine.world();
         state = WitnessState.initial(world.witness().duty(machine), daemon.boot());
         var self = daemon.loops().local().self();
-        sight = WitnessSight.of(daemon.state(), new WitnessSight.Self(self.name(), self.life(),
+        inputs = WitnessInputs.of(daemon.state(), new WitnessInputs.Self(self.name(), self.life(),
                 self.traits().boot().id(), self.traits().resetTakes()), daemon.wall());
     }
 
@@ -83,12 +83,12 @@ final class SimulatedWitnessKeeper {
     }
 
     private WitnessController.Step decide(WitnessEvent event) {
-        if (!daemon.state().position().equals(sight.state().position())) {
-            sight = WitnessSight.of(daemon.state(), sight.self(), daemon.wall());
+        if (!daemon.state().position().equals(inputs.state().position())) {
+            inputs = WitnessInputs.of(daemon.state(), inputs.self(), daemon.wall());
         }
         var heartbeats = daemon.heartbeats().state();
         long now = daemon.boot();
-        var step = world.seams().step(state, event, sight,
+        var step = world.seams().step(state, event, inputs,
                 new Leases(now < heartbeats.leaseUntil(), askedAt, node -> heartbeats.grantedAt(node, now)),
                 now);
         state = step.state();
@@ -107,9 +107,9 @@ final class SimulatedWitnessKeeper {
             case WitnessEffect.AwaitArming() ->
                 daemon.life().in(world.dice().millis(1, 50), () -> offer(new WitnessEvent.Armed("")));
             case WitnessEffect.Read _ ->
-                world.witness().ask(effect, sight.self(), reading -> offer(new WitnessEvent.Found(reading)));
+                world.witness().ask(effect, inputs.self(), reading -> offer(new WitnessEvent.Found(reading)));
             case WitnessEffect.Write _ ->
-                world.witness().ask(effect, sight.self(), _ -> offer(new WitnessEvent.Wrote()));
+                world.witness().ask(effect, inputs.self(), _ -> offer(new WitnessEvent.Wrote()));
             case WitnessEffect.Report(var incarnation, var standing) -> daemon.submit(
                     new Command.WitnessReported(machine.name(), incarnation, standing, daemon.wall()),
                     SUBMIT_LIMIT, _ -> update());

@@ -8,8 +8,8 @@ import org.quorate.membership.NodeName;
 import org.quorate.simulation.scenario.WitnessKind;
 import org.quorate.witness.Mail;
 import org.quorate.witness.WitnessEffect;
+import org.quorate.witness.WitnessInputs;
 import org.quorate.witness.WitnessReading;
-import org.quorate.witness.WitnessSight;
 
 /**
  * What one disk of a witness holds, or its object.
@@ -33,11 +33,11 @@ public record WitnessCopy(String id, Map<NodeName, WitnessReading.Mailbox> mailb
     }
 
     /** After that node's read or write has arrived. */
-    public WitnessCopy after(WitnessEffect request, WitnessSight.Self by) {
-        if (request instanceof WitnessEffect.Write(var target, var verdict, var condition)) {
+    public WitnessCopy after(WitnessEffect request, WitnessInputs.Self by) {
+        if (request instanceof WitnessEffect.Write(var target, var pill, var condition)) {
             var box = mailboxes.get(target);
             return box != null && condition.equals(Integer.toString(version))
-                    ? with(target, box.boot(), verdict)
+                    ? with(target, box.boot(), pill)
                     : this;
         }
         var own = mailboxes.get(by.node());

@@ -28,11 +28,11 @@ class DatabaseDrillsTrial {
                 var figures = new DrillFigures("mysql-drbd");
                 // The lab knows only the daemons that it has started, so that drill comes last. They start
                 // too slowly for the grace here, and the drill must still come to its end.
-                for (var mishap : List.of("service", "fence", "silence", "daemon")) {
-                    figures.measure(mishap, mishap.equals("daemon") ? 1 : 3, () -> {
+                for (var fault : List.of("service", "fence", "silence", "daemon")) {
+                    figures.measure(fault, fault.equals("daemon") ? 1 : 3, () -> {
                         rig.mend();
-                        return stack.drill(mishap,
-                                mishap.equals("service") ? "database" : rig.database().serving().name());
+                        return stack.drill(fault,
+                                fault.equals("service") ? "database" : rig.database().serving().name());
                     });
                     assertThat(rig.database().lostRows()).isEmpty();
                 }

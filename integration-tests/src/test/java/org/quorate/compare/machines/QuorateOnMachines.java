@@ -53,9 +53,9 @@ final class QuorateOnMachines implements MachineStack {
     }
 
     /** The check connects to the database, as its clients do. */
-    Output drill(String mishap, String target) throws IOException {
+    Output drill(String fault, String target) throws IOException {
         return desk().exec(List.of(cluster.home().resolve("bin/crm").toString(), "--settings",
-                cluster.folder(desk()).resolve("quorated.conf").toString(), "drill", mishap, target, "--yes",
+                cluster.folder(desk()).resolve("quorated.conf").toString(), "drill", fault, target, "--yes",
                 "--json", "--check", String.join(" ", MysqlDrbd.client()) + " --execute='select 1'"),
                 Duration.ofMinutes(6));
     }

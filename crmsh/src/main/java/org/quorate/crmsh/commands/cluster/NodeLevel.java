@@ -116,7 +116,7 @@ public final class NodeLevel implements Level {
         }
         var state = String.join(", ", words);
         return node.isLastKnown()
-                ? (node.sight() == NodeLine.Sight.SILENT ? "not heard" : "heard")
+                ? (node.contact() == NodeLine.Contact.SILENT ? "not heard" : "heard")
                         + " (last known as " + state + ")"
                 : state;
     }

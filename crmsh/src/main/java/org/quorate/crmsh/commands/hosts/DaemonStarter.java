@@ -95,8 +95,8 @@ public final class DaemonStarter {
         if (session.api().tryGet("/v1/status", ANSWER_LIMIT) instanceof CallResult.Done(var status)
                 && (status.text("version", "").matches("0\\.[12]\\..*") || !status.flag("graces", true))) {
             throw Refusal.because("nothing was restarted, because this cluster is older than 0.3.0 or has no "
-                    + "graces\n  upgrade it with all nodes stopped: 'crm cluster stop' and the new version on "
-                    + "each node, then 'crm cluster start' on each");
+                    + "graces\n  upgrade it with all nodes stopped: 'crm cluster stop' and the new version "
+                    + "on each node, then 'crm cluster start' on each");
         }
     }
 

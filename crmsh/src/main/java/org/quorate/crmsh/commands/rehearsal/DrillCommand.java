@@ -17,7 +17,7 @@ import org.quorate.display.Seconds;
 import org.quorate.model.text.EnumWords;
 import org.quorate.model.text.OptionParser;
 import org.quorate.model.text.OptionParser.Given;
-import org.quorate.state.Mishap;
+import org.quorate.state.DrillFault;
 import org.quorate.status.ClusterStatus;
 import org.quorate.status.NodeLine;
 
@@ -44,9 +44,9 @@ public record DrillCommand(Session session) {
             throw Refusal.usage("usage: crm drill " + USAGE);
         }
         var kind = options.words().getFirst();
-        var mishap = EnumWords.parse(Mishap.class, kind).orElseThrow(
+        var fault = EnumWords.parse(DrillFault.class, kind).orElseThrow(
                 () -> Refusal.usage("there is no drill '" + kind + "'; usage: crm drill " + USAGE));
-        var request = Json.object().put("mishap", EnumWords.word(mishap)).put("target",
+        var request = Json.object().put("mishap", EnumWords.word(fault)).put("target",
                 options.words().getLast());
         var reply = session.api().ask("/v1/drill", request);
         var plan = reply.as(DrillPlan.class);
@@ -70,7 +70,7 @@ public record DrillCommand(Session session) {
             var before = session.clusterStatus();
             long begun = System.nanoTime();
             begin(request, plan);
-            var trouble = watch(before, plan, mishap, check);
+            var trouble = watch(before, plan, fault, check);
             boolean wasLate = !graced(plan).isEmpty()
                     && session.status(ANSWER).filter(now -> wasLate(plan, before, now)).isPresent();
             if (wasLate && !arguments.wantsJson()) {
@@ -159,9 +159,9 @@ public record DrillCommand(Session session) {
     }
 
     /** Waits until the drill is over. Returns what went wrong; empty if nothing did. */
-    private String watch(ClusterStatus before, DrillPlan plan, Mishap mishap, ClientCheck check) {
+    private String watch(ClusterStatus before, DrillPlan plan, DrillFault fault, ClientCheck check) {
         var node = plan.node();
-        Predicate<ClusterStatus> hasNoticed = now -> mishap == Mishap.SERVICE
+        Predicate<ClusterStatus> hasNoticed = now -> fault == DrillFault.SERVICE
                 ? now.transition().id() != before.transition().id()
                 : now.node(node).filter(NodeLine::isUp).flatMap(NodeLine::life)
                         .map(NodeLine.Life::incarnation)
@@ -170,7 +170,7 @@ public record DrillCommand(Session session) {
                         .isEmpty();
         if (!await(() -> session.status(ANSWER).filter(hasNoticed).isPresent(),
                 NOTICE.plus(longest(plan, fate -> fate.comeback().after()).most()))) {
-            return "the cluster has noticed nothing" + (mishap == Mishap.SERVICE
+            return "the cluster has noticed nothing" + (fault == DrillFault.SERVICE
                     ? "; the resource may have no process"
                     : "; see crm status");
         }

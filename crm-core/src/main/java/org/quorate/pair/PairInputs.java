@@ -21,7 +21,7 @@ import org.quorate.state.ownership.Pairs;
  * @param replicas the nodes in the replica lists of its log
  * @param attributes what its own checks say, which the log may lack
  */
-public record Sight(ClusterState state, List<Voter> atSetUp, MembershipView view, boolean hasLease,
+public record PairInputs(ClusterState state, List<Voter> atSetUp, MembershipView view, boolean hasLease,
         Leadership leadership, Set<NodeName> replicas, SortedMap<String, String> attributes, Own own) {
 
     /**

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.quorate.state.Story;
 
 /** The node has served by itself what n2 had, and rejoins first. Its probe must not come before n2's. */
-class ReunionTest {
+class PartitionMergeTest {
 
     private static final String UNFENCED = "property stonith-enabled=false no-quorum-policy=ignore"
             + " unfenced-pair=true";

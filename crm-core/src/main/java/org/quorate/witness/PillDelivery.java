@@ -8,13 +8,13 @@ import org.quorate.decision.fencing.WitnessOrder;
 import org.quorate.state.ClusterState;
 
 /**
- * One attempt to fence a node by the witness: read, write, read the verdict back, wait, and read again. Times
- * are nanoseconds on CLOCK_BOOTTIME.
+ * One attempt to fence a node by the witness: read, write, read the poison pill back, wait, and read again.
+ * Times are nanoseconds on CLOCK_BOOTTIME.
  *
  * @param clearedAt when a majority has confirmed that the target's leases are old enough
  * @param limit when the attempt is given up
  */
-public record Condemnation(long ticket, WitnessOrder order, Mail.Verdict verdict, Stage stage,
+public record PillDelivery(long ticket, WitnessOrder order, Mail.PoisonPill pill, Stage stage,
         OptionalLong clearedAt, long limit) {
 
     /** The time for the reads and the write, beyond the two waits. */
@@ -28,34 +28,34 @@ public record Condemnation(long ticket, WitnessOrder order, Mail.Verdict verdict
         /** Only the next read tells whether the write has landed. */
         record Written() implements Stage {}
 
-        /** The verdict has been in these mailboxes since that time. */
+        /** The poison pill has been in these mailboxes since that time. */
         record Waiting(List<String> mailboxes, long since) implements Stage {}
 
         record Ended(FenceOutcome outcome) implements Stage {}
     }
 
-    static Condemnation begin(long ticket, WitnessOrder order, String life, long now) {
+    static PillDelivery begin(long ticket, WitnessOrder order, String life, long now) {
         var terms = order.terms();
-        return new Condemnation(ticket, order,
-                new Mail.Verdict(terms.boot(), terms.epoch(), order.index(), life + "/" + ticket),
+        return new PillDelivery(ticket, order,
+                new Mail.PoisonPill(terms.boot(), terms.epoch(), order.index(), life + "/" + ticket),
                 new Stage.Looking(), OptionalLong.empty(),
-                now + order.leaseWait().plus(terms.afterVerdict()).plus(SPARE).toNanos());
+                now + order.leaseWait().plus(terms.afterPill()).plus(SPARE).toNanos());
     }
 
-    Condemnation at(Stage next) {
-        return new Condemnation(ticket, order, verdict, next, clearedAt, limit);
+    PillDelivery at(Stage next) {
+        return new PillDelivery(ticket, order, pill, next, clearedAt, limit);
     }
 
-    Condemnation failed(String why) {
+    PillDelivery failed(String why) {
         return at(new Stage.Ended(new FenceOutcome.Failed(why, "")));
     }
 
-    private Condemnation succeeded() {
+    private PillDelivery succeeded() {
         return at(new Stage.Ended(new FenceOutcome.Done("")));
     }
 
-    Condemnation cleared(long now) {
-        return new Condemnation(ticket, order, verdict, stage, OptionalLong.of(now), limit);
+    PillDelivery cleared(long now) {
+        return new PillDelivery(ticket, order, pill, stage, OptionalLong.of(now), limit);
     }
 
     /** From when the last read may begin; {@link Long#MAX_VALUE} while that is unknown. */
@@ -66,11 +66,11 @@ public record Condemnation(long ticket, WitnessOrder order, Mail.Verdict verdict
         long leaseEnd = order.lost().isPresent()
                 ? clearedAt.orElse(Long.MAX_VALUE)
                 : leases.grantedAt().applyAsLong(order.target()) + order.leaseWait().toNanos();
-        return Math.max(waiting.since() + order.terms().afterVerdict().toNanos(), leaseEnd);
+        return Math.max(waiting.since() + order.terms().afterPill().toNanos(), leaseEnd);
     }
 
     /** A target that has joined from another boot needs no more proof. */
-    Condemnation following(ClusterState state, long now) {
+    PillDelivery following(ClusterState state, long now) {
         var target = state.nodes().get(order.target());
         if (target != null && target.changedAt() > order.index()
                 && target.traits().boot().differsFrom(order.boot())) {
@@ -87,24 +87,24 @@ public record Condemnation(long ticket, WitnessOrder order, Mail.Verdict verdict
      * @param isFree whether that read was clean for the writer, or the writer has not submitted
      * @param isDue whether both waits had ended when it began
      */
-    Condemnation after(WitnessReading reading, boolean isFree, boolean isDue, long now) {
+    PillDelivery after(WitnessReading reading, boolean isFree, boolean isDue, long now) {
         var seen = reading.of(order.target(), order.terms());
-        var holding = seen.stream().filter(box -> box.mail().equals(verdict)).map(WitnessReading.Mailbox::id)
+        var holding = seen.stream().filter(box -> box.mail().equals(pill)).map(WitnessReading.Mailbox::id)
                 .toList();
         int needed = order.terms().blocking();
         var cause = reading.fault().isEmpty() ? "" : ": " + reading.fault();
         return switch (stage) {
             case Stage.Looking() ->
-                isFree && seen.size() >= needed ? this : failed("the witness allows no verdict" + cause);
+                isFree && seen.size() >= needed ? this : failed("the witness allows no poison pill" + cause);
             case Stage.Written() -> holding.size() >= needed
                     ? at(new Stage.Waiting(holding, now))
-                    : failed("the verdict is not on the witness" + cause);
+                    : failed("the poison pill is not on the witness" + cause);
             case Stage.Waiting(var mailboxes, var since) -> {
                 var left = mailboxes.stream().filter(
                         id -> holding.contains(id) || seen.stream().noneMatch(box -> box.id().equals(id)))
                         .toList();
                 if (left.size() < needed) {
-                    yield failed("an older write has replaced the verdict");
+                    yield failed("an older write has replaced the poison pill");
                 }
                 yield isDue && isFree && left.stream().filter(holding::contains).count() >= needed
                         ? succeeded()

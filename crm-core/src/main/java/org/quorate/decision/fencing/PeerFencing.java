@@ -31,7 +31,7 @@ import org.quorate.state.ownership.Witnesses;
 import org.quorate.state.work.Work;
 
 /** How one node of a pair fences the other without the log (docs/design/pair.md). */
-public final class Shots {
+public final class PeerFencing {
 
     /** The default of {@code priority-fencing-delay} in a pair. */
     private static final Duration SECOND_WAITS = Duration.ofSeconds(15);
@@ -43,7 +43,7 @@ public final class Shots {
     private static final Set<String> RESETTING = Set.of("external/ipmi", "external/drac5",
             "external/hetzner");
 
-    private Shots() {}
+    private PeerFencing() {}
 
     /**
      * One attempt to turn the peer off. It is an {@code off} wherever the device confirms that, because a
@@ -108,7 +108,7 @@ public final class Shots {
         var devices = plain.devices();
         var switches = devices.stream().filter(device -> !FenceDevices.isFabric(device)).toList();
         boolean staysOff = OptionCatalog.property(configuration, "fencing-action").equals("off")
-                || switches.stream().anyMatch(Shots::leavesOff)
+                || switches.stream().anyMatch(PeerFencing::leavesOff)
                 || WitnessAgents.isWitness(configuration, name);
         boolean resets = !staysOff && devices.size() == 1 && RESETTING.contains(devices.getFirst().agent());
         var off = new FenceOrder(devices, resets ? FenceAction.REBOOT : FenceAction.OFF, plain.target(),

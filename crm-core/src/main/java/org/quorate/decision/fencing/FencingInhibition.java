@@ -10,9 +10,9 @@ import org.quorate.state.ownership.Maintenance;
  * When a node of a pair holds its fire although it has a device (docs/design/pair.md). A silent peer may be
  * healthy, and the only node that serves.
  */
-public final class Truce {
+public final class FencingInhibition {
 
-    private Truce() {}
+    private FencingInhibition() {}
 
     /** Why this node does not shoot its peer; empty if it may. */
     public static Optional<String> reason(ClusterState state, NodeName self, NodeName peer, Instant now) {

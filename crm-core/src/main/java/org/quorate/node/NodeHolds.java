@@ -19,15 +19,15 @@ import org.quorate.state.work.Work;
  * @param runningOn the actions of earlier incarnations that may still run
  * @param examined the last examination of the terms
  */
-public record Custody(long base, SortedMap<ResourceId, Hold> all,
+public record NodeHolds(long base, SortedMap<ResourceId, Hold> all,
         SortedMap<ResourceId, SortedMap<String, String>> parameters,
         SortedMap<ActionId, Work.Run> runningOn,
         Examination examined) {
 
-    static final Custody NONE = new Custody(GuardOrders.NO_BASE, new TreeMap<>(), new TreeMap<>(),
+    static final NodeHolds NONE = new NodeHolds(GuardOrders.NO_BASE, new TreeMap<>(), new TreeMap<>(),
             new TreeMap<>(), new Examination.None());
 
-    public Custody {
+    public NodeHolds {
         all = Frozen.of(all);
         parameters = Frozen.of(parameters);
         runningOn = Frozen.of(runningOn);
@@ -56,16 +56,16 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
                 && hold.stage() != Hold.Stage.RUNNING && !hold.stage().isEnding());
     }
 
-    Custody ended(ActionId action) {
+    NodeHolds ended(ActionId action) {
         if (!runningOn.containsKey(action)) {
             return this;
         }
         var others = new TreeMap<>(runningOn);
         others.remove(action);
-        return new Custody(base, all, parameters, others, examined);
+        return new NodeHolds(base, all, parameters, others, examined);
     }
 
-    Custody with(SortedMap<ResourceId, Hold> changed) {
+    NodeHolds with(SortedMap<ResourceId, Hold> changed) {
         if (changed.equals(all)) {
             return this;
         }
@@ -75,16 +75,16 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         keptActions.values()
                 .removeIf(run -> Optional.ofNullable(changed.get(run.resource())).filter(Hold::isHeldOver)
                         .isEmpty());
-        return new Custody(base, changed, keptParameters, keptActions, examined);
+        return new NodeHolds(base, changed, keptParameters, keptActions, examined);
     }
 
-    Custody with(ResourceId id, Hold hold) {
+    NodeHolds with(ResourceId id, Hold hold) {
         var changed = new TreeMap<>(all);
         changed.put(id, hold);
         return with(changed);
     }
 
-    Custody after(SortedMap<ResourceId, HoldMachine.Next> changes) {
+    NodeHolds after(SortedMap<ResourceId, HoldMachine.Next> changes) {
         if (changes.isEmpty()) {
             return this;
         }
@@ -94,11 +94,11 @@ public record Custody(long base, SortedMap<ResourceId, Hold> all,
         return with(changed);
     }
 
-    Custody at(long changed) {
-        return new Custody(changed, all, parameters, runningOn, examined);
+    NodeHolds at(long changed) {
+        return new NodeHolds(changed, all, parameters, runningOn, examined);
     }
 
-    Custody examining(Examination changed) {
-        return new Custody(base, all, parameters, runningOn, changed);
+    NodeHolds examining(Examination changed) {
+        return new NodeHolds(base, all, parameters, runningOn, changed);
     }
 }

@@ -22,7 +22,7 @@ import org.quorate.state.work.Action;
 import org.quorate.state.work.Work.Run;
 
 /** Two nodes rejoin, and both run what is at-least-one. The DC decides again after every result. */
-class ReunionPlanTest {
+class PartitionMergePlanTest {
 
     private static final int ORDERS = 6;
 
@@ -113,7 +113,7 @@ class ReunionPlanTest {
 
         found("n1");
 
-        assertThat(live.ready()).isNotEmpty().allMatch(ReunionPlanTest::isProbe);
+        assertThat(live.ready()).isNotEmpty().allMatch(PartitionMergePlanTest::isProbe);
     }
 
     @Test

@@ -21,20 +21,20 @@ import org.quorate.state.Command;
 import org.quorate.state.Story;
 
 /** Which node of a pair shoots first, and with which devices. */
-class ShotsTest {
+class PeerFencingTest {
 
     private final Story story = Story.ofPair().crm("primitive fencer stonith:fence_lab");
 
     private Duration waitOf(String self, String peer) {
-        return Shots.silenceNeeded(story.state(), n(self), n(peer), NOON);
+        return PeerFencing.silenceNeeded(story.state(), n(self), n(peer), NOON);
     }
 
     private String first() {
         return waitOf("n1", "n2").compareTo(waitOf("n2", "n1")) < 0 ? "n1" : "n2";
     }
 
-    private List<Shots.Shot> shots() {
-        return Shots.at(story.state(), n("n1"), n("n2"), NOON);
+    private List<PeerFencing.Shot> shots() {
+        return PeerFencing.at(story.state(), n("n1"), n("n2"), NOON);
     }
 
     @Test
@@ -144,7 +144,7 @@ class ShotsTest {
         story.crm("primitive disk stonith:fence_scsi", "primitive ping stonith:fence_heuristics_ping",
                 "fencing_topology n2: ping,disk");
 
-        assertThat(Shots.obstacle(story.state().configuration(), n("n2"), NOON, false).orElseThrow())
+        assertThat(PeerFencing.obstacle(story.state().configuration(), n("n2"), NOON, false).orElseThrow())
                 .contains("leave it running");
     }
 

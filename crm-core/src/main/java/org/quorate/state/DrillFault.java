@@ -1,7 +1,7 @@
 package org.quorate.state;
 
 /** What a drill does to a node. */
-public enum Mishap {
+public enum DrillFault {
     /** The processes of a resource are killed. */
     SERVICE,
     /** The daemon is killed, and started again. */

@@ -6,16 +6,16 @@ import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 
 /** Whether a node can be fenced. */
-public sealed interface FenceVerdict {
+public sealed interface FenceFeasibility {
 
     /**
      * The node can be fenced with {@code device}, run on node {@code by}. {@code failed} counts the earlier
      * attempts.
      */
-    record Possible(ResourceId device, NodeName by, int failed) implements FenceVerdict {}
+    record Possible(ResourceId device, NodeName by, int failed) implements FenceFeasibility {}
 
     /** The first rounds of attempts have failed. The next attempt begins at {@code until}. */
-    record Paused(Instant until) implements FenceVerdict {
+    record Paused(Instant until) implements FenceFeasibility {
 
         public String words() {
             return "fencing failed too often (fencing-max-attempts) and is tried again at "
@@ -24,7 +24,7 @@ public sealed interface FenceVerdict {
     }
 
     /** The node cannot be fenced. */
-    record Impossible(Why why) implements FenceVerdict {}
+    record Impossible(Why why) implements FenceFeasibility {}
 
     /** Why a node cannot be fenced. */
     enum Why {

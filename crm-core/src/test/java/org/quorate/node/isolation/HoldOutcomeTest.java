@@ -16,11 +16,11 @@ import org.quorate.state.Guard;
 import org.quorate.state.Story;
 
 /** What the log says of {@code db}, which n1 has held over into its second incarnation. */
-class LogVerdictTest {
+class HoldOutcomeTest {
 
     private static final HoldTerms TERMS = new HoldTerms(Guard.PAUSE, Hold.Holding.START, Hold.Offsets.NONE);
-    private static final Hold PAUSED = new Hold(TERMS, Hold.Stage.PAUSED, new Hold.Tenure.Reported(0));
-    private static final Hold RELEASED = new Hold(TERMS, Hold.Stage.RELEASED, new Hold.Tenure.HeldOver(0));
+    private static final Hold PAUSED = new Hold(TERMS, Hold.Stage.PAUSED, new Hold.Holder.Reported(0));
+    private static final Hold RELEASED = new Hold(TERMS, Hold.Stage.RELEASED, new Hold.Holder.HeldOver(0));
 
     private final Story story = Story.ofMembers(3).started("n1", 1, "db");
 
@@ -35,48 +35,48 @@ class LogVerdictTest {
 
     @Test
     void aReleasedHoldStaysUntilItsProbeOrItsDeletion() {
-        assertThat(LogVerdict.of(held(), r("db"), RELEASED)).isEqualTo(LogVerdict.UNDECIDED);
-        assertThat(LogVerdict.of(held(), r("deleted"), RELEASED)).isEqualTo(LogVerdict.ENDED);
+        assertThat(HoldOutcome.of(held(), r("db"), RELEASED)).isEqualTo(HoldOutcome.UNDECIDED);
+        assertThat(HoldOutcome.of(held(), r("deleted"), RELEASED)).isEqualTo(HoldOutcome.ENDED);
 
         story.ran(probe("n1", 2, "db"), 7);
 
-        assertThat(LogVerdict.of(held(), r("db"), RELEASED)).isEqualTo(LogVerdict.ENDED);
+        assertThat(HoldOutcome.of(held(), r("db"), RELEASED)).isEqualTo(HoldOutcome.ENDED);
     }
 
     @Test
     void aPausedResourceThatCountsAsFailedIsNeverResumed() {
         story.ran(probe("n1", 2, "db"), 1);
-        assertThat(LogVerdict.of(held(), r("db"), PAUSED)).isEqualTo(LogVerdict.UNDECIDED);
-        assertThat(LogVerdict.givenAway(held(), r("db"), PAUSED)).hasValue(HoldMachine.Event.GIVEN_AWAY);
+        assertThat(HoldOutcome.of(held(), r("db"), PAUSED)).isEqualTo(HoldOutcome.UNDECIDED);
+        assertThat(HoldOutcome.givenAway(held(), r("db"), PAUSED)).hasValue(HoldMachine.Event.GIVEN_AWAY);
 
         story.ran(stop("n1", 2, "db"), 1);
 
-        assertThat(LogVerdict.of(held(), r("db"), PAUSED)).isEqualTo(LogVerdict.UNDECIDED);
+        assertThat(HoldOutcome.of(held(), r("db"), PAUSED)).isEqualTo(HoldOutcome.UNDECIDED);
     }
 
     @Test
     void aPausedResourceThatHasStoppedIsNotResumedByItsNextStart() {
         story.ran(stop("n1", 2, "db"), 0).adopt(fresh(start("n1", 2, "db")));
 
-        assertThat(LogVerdict.of(held(), r("db"), PAUSED)).isEqualTo(LogVerdict.ENDED);
+        assertThat(HoldOutcome.of(held(), r("db"), PAUSED)).isEqualTo(HoldOutcome.ENDED);
     }
 
     @Test
     void aPausedResourceWaitsForAStopThatNothingHoldsUp() {
         story.ran(probe("n1", 2, "db"), 0).adopt(fresh(stop("n1", 2, "db")), fresh(start("n2", 1, "db"), 1));
 
-        assertThat(LogVerdict.givenAway(held(), r("db"), PAUSED)).isEmpty();
+        assertThat(HoldOutcome.givenAway(held(), r("db"), PAUSED)).isEmpty();
     }
 
     @Test
     void whatAnotherNodeHasClaimedIsGivenAwayAlsoInMaintenance() {
         var running = Hold.leftOver(TERMS, 0);
         story.adopt(fresh(start("n2", 1, "db")));
-        assertThat(LogVerdict.givenAway(held(), r("db"), running)).hasValue(HoldMachine.Event.GIVEN_AWAY);
+        assertThat(HoldOutcome.givenAway(held(), r("db"), running)).hasValue(HoldMachine.Event.GIVEN_AWAY);
 
         story.crm("property maintenance-mode=true");
 
-        assertThat(LogVerdict.givenAway(held(), r("db"), running))
+        assertThat(HoldOutcome.givenAway(held(), r("db"), running))
                 .hasValue(HoldMachine.Event.GIVEN_AWAY_IN_MAINTENANCE);
     }
 }

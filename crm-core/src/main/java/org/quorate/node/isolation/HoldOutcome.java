@@ -8,7 +8,7 @@ import org.quorate.state.ownership.Graces;
 import org.quorate.state.work.Work.Task;
 
 /** What the log says of a resource that is held over (docs/design/terms.md). */
-public enum LogVerdict {
+public enum HoldOutcome {
 
     /** This incarnation has it now. */
     GIVEN_BACK,
@@ -17,7 +17,7 @@ public enum LogVerdict {
     /** The old deadlines stay. */
     UNDECIDED;
 
-    public static LogVerdict of(HeldResources held, ResourceId id, Hold hold) {
+    public static HoldOutcome of(HeldResources held, ResourceId id, Hold hold) {
         boolean isOwner = held.cluster().resource(id).owners().stream()
                 .anyMatch(owner -> owner.is(held.node(), held.incarnation()));
         if (isOwner && isGivenBack(held, id, hold)) {
@@ -54,7 +54,7 @@ public enum LogVerdict {
     private static boolean isReportAccepted(HeldResources held, ResourceId id, Hold hold) {
         return switch (held.activity(id)) {
             case Activity.Active _ -> true;
-            case Activity.Unknown _ -> hold.tenure() instanceof Hold.Tenure.Reported
+            case Activity.Unknown _ -> hold.holder() instanceof Hold.Holder.Reported
                     && Graces.mayGiveBack(held.cluster(), id, held.node());
             case Activity.Inactive _,Activity.Failing _,Activity.StopFailed _ -> false;
         };
@@ -74,7 +74,7 @@ public enum LogVerdict {
         boolean mayGiveBack = Graces.mayGiveBack(held.cluster(), id, held.node());
         return switch (hold.stage()) {
             case RUNNING -> !mayGiveBack && !held.cluster().resource(id).owners().isEmpty();
-            case PAUSED -> !mayGiveBack || (hold.tenure() instanceof Hold.Tenure.Reported
+            case PAUSED -> !mayGiveBack || (hold.holder() instanceof Hold.Holder.Reported
                     && (held.activity(id) instanceof Activity.Failing || blocksItsMove(held, id)));
             case PAUSING, RESUMING, RELEASING, KILLED, RELEASED -> false;
         };

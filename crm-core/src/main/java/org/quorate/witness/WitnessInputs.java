@@ -22,16 +22,16 @@ import org.quorate.state.ownership.Witnesses;
  * @param device the witness to read
  * @param patience present if the node should submit
  */
-public record WitnessSight(ClusterState state, Self self, Optional<FenceDevice> device,
+public record WitnessInputs(ClusterState state, Self self, Optional<FenceDevice> device,
         Optional<Duration> patience) {
 
     /** One run of a daemon. */
     public record Self(NodeName node, String life, String boot, Duration resetTakes) {}
 
-    public static WitnessSight of(ClusterState state, Self self, Instant now) {
+    public static WitnessInputs of(ClusterState state, Self self, Instant now) {
         var node = self.node();
         var device = WitnessUse.device(state, node, now);
-        return new WitnessSight(state, self, device, device.filter(
+        return new WitnessInputs(state, self, device, device.filter(
                 _ -> Witnesses.obstacle(state, node).isEmpty() && WitnessUse.isAskedOf(state, node, now))
                 .map(_ -> Owners.timings(state.configuration()).failureDetection()
                         .plus(Graces.longest(state, node))));
@@ -67,14 +67,14 @@ public record WitnessSight(ClusterState state, Self self, Optional<FenceDevice> 
     /**
      * Whether the reading shows nothing that this log lacks. A node signs only as a member, so a log that is
      * no old copy knows the boot of each signature. And a sole voter's epoch has never had a peer to write a
-     * verdict.
+     * poison pill.
      */
     boolean knowsAllOf(WitnessReading reading) {
         long epoch = state.voters().lineage().epoch();
         return reading.mailboxes().stream().filter(box -> box.node().equals(self.node())).count() >= reading
                 .needed()
                 && reading.mailboxes().stream().allMatch(box -> isLastKnownBoot(box)
-                        && !(box.mail() instanceof Mail.Verdict verdict && verdict.epoch() == epoch));
+                        && !(box.mail() instanceof Mail.PoisonPill pill && pill.epoch() == epoch));
     }
 
     private boolean isLastKnownBoot(WitnessReading.Mailbox box) {

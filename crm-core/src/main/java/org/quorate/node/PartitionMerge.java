@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.quorate.membership.NodeName;
 import org.quorate.model.ResourceId;
 import org.quorate.node.isolation.Hold;
-import org.quorate.node.isolation.LogVerdict;
+import org.quorate.node.isolation.HoldOutcome;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Guard;
@@ -23,7 +23,7 @@ import org.quorate.state.work.Work;
  * keeps the instance that is reported first, and until a node has rejoined it believes that node's old
  * reports.
  */
-final class Reunion {
+final class PartitionMerge {
 
     /** How long the first node to rejoin waits for the other. */
     private static final Duration PATIENCE = Duration.ofMillis(1500);
@@ -36,7 +36,7 @@ final class Reunion {
      */
     private static final Duration REPORTING = Duration.ofSeconds(8);
 
-    private Reunion() {}
+    private PartitionMerge() {}
 
     /** Whether a probe waits for the other node to rejoin, or to report what it had before. */
     static boolean holdsBack(NodeStep step, ResourceId id) {
@@ -95,15 +95,16 @@ final class Reunion {
         }
         step.holds().all().forEach((id, hold) -> {
             boolean runsWithoutLease = hold.guard() == Guard.KEEP && hold.stage() == Hold.Stage.RUNNING;
-            if (runsWithoutLease && others(step).anyMatch(other -> mayHaveDrawnClients(before, after, id, other))
+            if (runsWithoutLease
+                    && others(step).anyMatch(other -> mayHaveDrawnClients(before, after, id, other))
                     && Stopgaps.isAtLeastOne(after.configuration(), id)
-                    && LogVerdict.givenAway(step.state.holdings(), id, hold).isEmpty()) {
+                    && HoldOutcome.givenAway(step.state.holdings(), id, hold).isEmpty()) {
                 step.add(new NodeEffect.Announce(id));
             }
         });
     }
 
-    /** Whether the last entries tell that this member may have had the resource, and that it has it no more. */
+    /** Whether the last entries tell that this member may have had the resource, and gives it up. */
     private static boolean mayHaveDrawnClients(ClusterState before, ClusterState after, ResourceId id,
             Map.Entry<NodeName, NodeStatus> member) {
         var node = member.getKey();
