@@ -10,7 +10,7 @@
 #   asked/HOW.NAME.RESOURCE  the daemon asks to "pause", "kill" or "resume" the resource now. The file becomes the
 #                     mark, or for a resume the announcement.
 #   asked/wake        the daemon asks whether a guardian is at work; one that is removes the file
-#   opening/RESOURCE@PID@START-TICKS  announces that this process is about to thaw the resource or add its address
+#   opening/RESOURCE@PID@START-TICKS  announces that this process is about to thaw the resource
 package Closings;
 use strict;
 use warnings;

@@ -20,7 +20,8 @@ final class Tests {
     private static final int LARGEST_PART = 25;
 
     /** The packages that take minutes: simulations, and tests that start voters with real logs. */
-    private static final List<String> SLOW = List.of(".simulation.", ".membership.assembly.");
+    private static final List<String> SLOW = List.of(".simulation.", ".membership.assembly.",
+            ".ObjectWitnessTest");
 
     /** Maps the full name of each test class to its module. */
     private final Map<String, Path> classes = new TreeMap<>();

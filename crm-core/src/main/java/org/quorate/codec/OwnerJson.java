@@ -44,7 +44,9 @@ final class OwnerJson {
 
     private static Json.Obj terms(PossibleOwner owner) {
         var terms = owner.terms();
-        var silence = owner.standing() instanceof Standing.Ended ended ? ended.silence() : Silence.justBegun();
+        var silence = owner.standing() instanceof Standing.Ended ended
+                ? ended.silence()
+                : Silence.justBegun();
         var fields = object().put("wait", Values.nanos(stored(terms.takeoverWait())));
         if (terms.equals(OwnerTerms.waiting(terms.takeoverWait())) && silence.equals(Silence.justBegun())
                 && !owner.isForfeited()) {

@@ -20,10 +20,6 @@ public record Closings(Path run) {
     private static final Pattern MARK = Pattern
             .compile("(pausing|paused|killing|killed)\\.(\\d{1,18})\\.(\\d{1,9})\\.(.+)");
 
-    /** How the name of this process's announcements ends. */
-    private static final String SELF = ProcessTable.stat(ProcessHandle.current().pid())
-            .map(stat -> "@" + stat.pid() + "@" + stat.startTicks()).orElseThrow();
-
     /** What the daemon can ask for. */
     public enum How {
         PAUSE, KILL, RESUME
@@ -61,13 +57,6 @@ public record Closings(Path run) {
             var _ = file.toFile()
                     .renameTo(file.resolveSibling("killed." + dueMs + "." + guardian + "." + name).toFile());
         }
-    }
-
-    /** Something that this process does to bring a resource up. It must not block. */
-    @FunctionalInterface
-    public interface Opening {
-
-        boolean take() throws IOException;
     }
 
     /**
@@ -149,19 +138,5 @@ public record Closings(Path run) {
                         .filter(stat -> stat.startTicks() == Long.parseLong(words[2]) && !stat.isZombie())
                         .stream())
                 .toList();
-    }
-
-    /**
-     * Takes a step unless the resource is closed, and returns false if it is. The guardian cannot undo a step
-     * that this process has yet to take. So it kills the daemon if a deadline comes before the step has
-     * ended.
-     */
-    public boolean unlessClosed(String resource, Opening step) throws IOException {
-        var announcement = Files.writeString(run.resolve("opening").resolve(resource + SELF), "");
-        try {
-            return !has(resource) && step.take();
-        } finally {
-            AgentOutput.delete(announcement);
-        }
     }
 }

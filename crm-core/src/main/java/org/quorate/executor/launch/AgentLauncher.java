@@ -17,7 +17,6 @@ import org.quorate.agent.ExitCode;
 import org.quorate.agent.Shortage;
 import org.quorate.agent.Vault;
 import org.quorate.executor.folders.AgentOutput;
-import org.quorate.executor.folders.Closings;
 import org.quorate.executor.folders.ExecutorSettings;
 import org.quorate.executor.folders.OutputFolder;
 import org.quorate.executor.linux.NodeAddress;
@@ -59,10 +58,6 @@ public final class AgentLauncher {
         var ip = address.address().getHostAddress().replaceFirst("%.*", "");
         var _ = command(List.of(helper("announce-address").toString(), address.nic(), ip, "5", "200"),
                 Duration.ofSeconds(5), new AgentRun());
-    }
-
-    public Closings closings() {
-        return new Closings(settings.folders().run());
     }
 
     public AgentFiles files() {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages this node's addresses through rtnetlink(7), because starting a command may take longer than the
- * isolation budget. Thread-safe and non-blocking.
+ * Lists and removes this node's addresses through rtnetlink(7), because starting a command may take longer
+ * than the isolation budget. Thread-safe and non-blocking.
  */
 public final class Rtnetlink {
 
@@ -40,9 +40,7 @@ public final class Rtnetlink {
     private static final short DUMP = 0x300;
     private static final short IFA_ADDRESS = 1;
     private static final short IFA_LOCAL = 2;
-    private static final short IFA_BROADCAST = 4;
-    private static final short CREATE_EXCLUSIVELY = 0x600;
-    private static final byte AF_INET = 2;
+
     private static final int IFA_F_PERMANENT = 0x80;
     private static final int HEADER = 16;
     /** The size of the buffer for one part of the kernel's answer, in bytes. */
@@ -98,7 +96,7 @@ public final class Rtnetlink {
             for (var told : kernel.addresses()) {
                 if (meant.contains(told.address())) {
                     keepSecondaries(told.address().nic());
-                    if (kernel.does(RTM_DELADDR, 0, told.told())) {
+                    if (kernel.does(RTM_DELADDR, told.told())) {
                         removed.add(told);
                     }
                 }
@@ -116,22 +114,6 @@ public final class Rtnetlink {
             Files.writeString(Path.of("/proc/sys/net/ipv4/conf", nic, "promote_secondaries"), "1");
         } catch (IOException e) {
             LOG.debug("promote_secondaries stays as it is nic={}: {}", nic, e.getMessage());
-        }
-    }
-
-    /** Adds an IPv4 address to the interface with that index. Returns false if the kernel refuses. */
-    public static boolean add(NodeAddress address, int link) throws IOException {
-        var ip = address.address().getAddress();
-        var broadcast = ByteBuffer.allocate(4).putInt(ByteBuffer.wrap(ip).getInt() | -1 >>> address.prefix())
-                .array();
-        var body = ByteBuffer.allocate(32).order(ByteOrder.nativeOrder()).put(AF_INET)
-                .put((byte) address.prefix())
-                .putShort((short) 0).putInt(link);
-        for (short type : new short[]{IFA_LOCAL, IFA_ADDRESS, IFA_BROADCAST}) {
-            body.putShort((short) 8).putShort(type).put(type == IFA_BROADCAST ? broadcast : ip);
-        }
-        try (var kernel = new NetlinkSocket()) {
-            return kernel.does(RTM_NEWADDR, CREATE_EXCLUSIVELY, body.flip());
         }
     }
 
@@ -168,8 +150,8 @@ public final class Rtnetlink {
             }
         }
 
-        boolean does(short type, int flags, ByteBuffer body) throws IOException {
-            send(type, (short) (REQUEST | ACKNOWLEDGE | flags), body);
+        boolean does(short type, ByteBuffer body) throws IOException {
+            send(type, (short) (REQUEST | ACKNOWLEDGE), body);
             var answer = receive();
             return answer.getShort(4) == NLMSG_ERROR && answer.getInt(HEADER) == 0;
         }

@@ -21,7 +21,7 @@ public interface Operations {
      */
     static Operations of(AgentLauncher launcher, RegisteredDevices devices, Unfencing unfencing,
             SystemdUnits units, LocalChecks checks) {
-        Operations explained = new NativeAddresses(new ExplainedOperations(launcher), launcher.closings());
+        var explained = new ExplainedOperations(launcher);
         Operations byKind = (call, run) -> switch (call.agent().standard()) {
             case "systemd", "service", "lsb", "heartbeat" -> launcher.files().isUnit(call.agent())
                     ? units.run(call, run::isCancelled)

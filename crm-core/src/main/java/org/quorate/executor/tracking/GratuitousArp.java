@@ -47,10 +47,6 @@ public final class GratuitousArp {
                 : Optional.of(new GratuitousArp(link, mac));
     }
 
-    public NetworkInterface link() {
-        return link;
-    }
-
     /** Announces in the background. */
     public void begin(NodeAddress address) {
         Threads.start(Thread.ofPlatform().name("announce").daemon(), () -> announce(address));
