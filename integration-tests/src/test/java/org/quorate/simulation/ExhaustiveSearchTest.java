@@ -53,7 +53,7 @@ class ExhaustiveSearchTest {
     static Stream<Planted> bugs() {
         var coarse = Instance.threeVotersCoarsely(new Limits(2, 1, 0, 0, 0, 3));
         var restarts = Instance.threeVotersCoarsely(new Limits(2, 1, 1, 0, 0, 3));
-        var givenAway = Instance.givenAway(new Limits(2, 0, 0, 0, 0, 7));
+        var givenAway = Instance.givenAway(new Limits(2, 0, 0, 0, 0, 6));
         return Stream.of(
                 new Planted("no budget", PlantedInMembership.NoBudget::new,
                         Instance.threeVoters(new Limits(3, 1, 0, 0, 0, 2))),

@@ -14,8 +14,10 @@ import org.quorate.state.Applied;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
 import org.quorate.state.Outcome;
+import org.quorate.state.PossibleOwner;
 import org.quorate.state.Progress;
 import org.quorate.state.ResourceStatus;
+import org.quorate.state.apply.Apply;
 import org.quorate.state.work.Action;
 import org.quorate.state.work.Transition;
 import org.quorate.state.work.Work;
@@ -32,7 +34,7 @@ final class PlantedInState {
 
         @Override
         public Applied apply(ClusterState before, long index, Command command) {
-            var applied = super.apply(before, index, command);
+            var applied = Apply.unchecked(before, index, command);
             if (!(command instanceof Command.AdoptTransition(var transition, var _))
                     || !(applied.outcome() instanceof Outcome.Accepted)) {
                 return applied;
@@ -52,7 +54,7 @@ final class PlantedInState {
 
         @Override
         public Applied apply(ClusterState before, long index, Command command) {
-            var applied = super.apply(before, index, command);
+            var applied = neverForfeited(Apply.unchecked(before, index, command));
             if (command instanceof Command.ActionResult result
                     && before.progress().transition().action(result.action())
                             .map(Action::work).orElse(null) instanceof Run run
@@ -66,6 +68,20 @@ final class PlantedInState {
                         applied.outcome(), applied.weight());
             }
             return applied;
+        }
+
+        /** Otherwise the node reads the forfeiture in the log, and stops the resource by itself. */
+        private static Applied neverForfeited(Applied applied) {
+            var resources = new TreeMap<>(applied.state().resources());
+            resources.replaceAll((_, status) -> status.withOwners(status.owners().stream()
+                    .map(owner -> owner
+                            .standing() instanceof PossibleOwner.Standing.Forfeited(var at, var silence)
+                                    ? new PossibleOwner(owner.node(), owner.incarnation(),
+                                            new PossibleOwner.Standing.Lost(at, silence), owner.grant(),
+                                            owner.promotion(), owner.instance(), owner.terms())
+                                    : owner)
+                    .toList()));
+            return new Applied(applied.state().withResources(resources), applied.outcome(), applied.weight());
         }
 
         private static ResourceStatus alone(ResourceStatus status, Run run) {

@@ -30,6 +30,15 @@ public final class Apply {
      * @param index greater than that of {@code before}
      */
     public static Applied apply(ClusterState before, long index, Command command) {
+        var applied = unchecked(before, index, command);
+        assert !(applied.outcome() instanceof Outcome.Accepted)
+                || StateInvariants.brokenBetween(before, applied.state()).isEmpty()
+                : command + " breaks " + StateInvariants.brokenBetween(before, applied.state());
+        return applied;
+    }
+
+    /** The same without the assertion, for a planted bug whose consequences a search must find. */
+    public static Applied unchecked(ClusterState before, long index, Command command) {
         var state = before.withPosition(before.position().at(index));
         if (command instanceof Command.Asked asked && state.keys().holds(asked.key())) {
             return Applied.duplicate(state);
@@ -47,10 +56,7 @@ public final class Apply {
         if (applied.weight() == Weight.RELEVANT) {
             after = after.withPosition(after.position().madeRelevant());
         }
-        after = Removed.forgotten(after);
-        assert StateInvariants.brokenBetween(before, after).isEmpty()
-                : command + " breaks " + StateInvariants.brokenBetween(before, after);
-        return new Applied(after, applied.outcome(), applied.weight());
+        return new Applied(Removed.forgotten(after), applied.outcome(), applied.weight());
     }
 
     private static Applied dispatch(ClusterState state, Command command) {

@@ -58,7 +58,13 @@ final class PlannedWork {
     void upgrade() {
         release = GraceSetup.Release.NEWEST;
         var state = world.log().newest();
-        if (FeatureLevel.isNewest(state) || world.agenda().now() >= end) {
+        if (FeatureLevel.isNewest(state)) {
+            // The level does not wait for a new voter that has never joined. Its daemon exits at that entry.
+            world.machines().stream().filter(PlannedWork::runsOldDaemon).toList()
+                    .forEach(machine -> machine.exit("it does not know the stored feature level"));
+            return;
+        }
+        if (world.agenda().now() >= end && world.machines().stream().noneMatch(PlannedWork::runsOldDaemon)) {
             return;
         }
         var old = state.nodes().entrySet().stream()
