@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import org.quorate.membership.heartbeat.HeartbeatFuzzer;
  * {@code ./verify --fuzz} says. A crash, a hang or a full heap fails the test.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
+@Tag("clusters")
 class ParsersPropertyTest {
 
     private static final int MINUTES = Integer.parseInt(System.getenv().getOrDefault("QUORATE_FUZZ", "0"));

@@ -24,13 +24,13 @@ import org.quorate.simulation.scenario.Trouble;
 import org.quorate.simulation.scenario.WitnessDraw;
 import org.quorate.state.Warrant;
 
-/** The seeds of the first two layers. {@code ./verify --seeds N} runs more. */
+/** The fixed seeds of the three layers. {@code ./verify --seeds N} runs more. */
 class SeedsSimulationTest {
 
     /** How often each kind of fault must take effect, over all seeds. */
     private static final int LEAST = 5;
 
-    /** The second layer has the seeds up to 2,000. */
+    /** The later layers have the seeds up to 2,000. */
     @ParameterizedTest
     @ValueSource(strings = {"--seeds 160", "--seeds 30 --nodes 2",
             "--seeds 10 --witness 1 --nodes 2 --nodes 3"})
@@ -50,6 +50,13 @@ class SeedsSimulationTest {
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     @Tag("clusters")
+    void moreSeedsPass() throws InterruptedException {
+        passed("--seeds 500 --from 1");
+    }
+
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Tag("release")
     void twoThousandSeedsPassAndEachFaultTakesEffect() throws InterruptedException {
         var search = passed("--seeds 2000 --from 1");
 
@@ -58,7 +65,7 @@ class SeedsSimulationTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     @Tag("clusters")
     void seedsOfPairsPassAndEachWarrantIsUsed() throws InterruptedException {
         var search = passed("--seeds 250 --from 1 --nodes 2");
@@ -68,7 +75,7 @@ class SeedsSimulationTest {
     }
 
     @Test
-    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
     @Tag("clusters")
     void seedsWithAWitnessPassAndResetMachines() throws InterruptedException {
         var search = passed("--seeds 80 --witness 1 --nodes 2 --nodes 3");

@@ -10,12 +10,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.LogStartFailed;
 import org.quorate.membership.Submission;
 
 /** A node that was down while the log was purged receives the whole state, whatever its size. */
+@Tag("clusters")
 class BigStateTest {
 
     private static final int PURGED_AFTER = 1000;

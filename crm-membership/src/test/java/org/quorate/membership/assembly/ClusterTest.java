@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.Incarnation;
@@ -28,6 +29,7 @@ import org.quorate.membership.TakeoverQuestion;
 import org.quorate.membership.assembly.TestCluster.Node;
 
 /** Tests Ratis, heartbeats and lease rules together, with three real members on loopback. */
+@Tag("clusters")
 class ClusterTest {
 
     private static final int MOVES = 5;

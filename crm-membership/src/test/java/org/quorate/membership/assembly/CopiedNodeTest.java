@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.setup.Security;
 
 /** Starts a copy of a node's folder in which only the address was changed. */
+@Tag("clusters")
 class CopiedNodeTest {
 
     @TempDir

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.quorate.membership.NodeName;
 import org.quorate.membership.Submission;
 
 /** A voter refuses to start if its log was damaged while it was down. It starts if the log is intact. */
+@Tag("clusters")
 class DamagedLogTest {
 
     private static final NodeName N1 = new NodeName("n1");

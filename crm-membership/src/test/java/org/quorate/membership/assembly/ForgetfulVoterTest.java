@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.LogStartFailed;
@@ -21,6 +22,7 @@ import org.quorate.membership.assembly.TestCluster.Node;
  * A voter cannot detect that its whole folder is an older copy. The other voters remember its applied index,
  * even across their own restarts.
  */
+@Tag("clusters")
 class ForgetfulVoterTest {
 
     private static final NodeName N3 = new NodeName("n3");

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.LogStartFailed;
@@ -30,6 +31,7 @@ import org.quorate.membership.keys.Rotation;
 import org.quorate.membership.setup.ClusterSetup;
 
 /** Changes the keys of two nodes and an arbiter that run, are off, or run altered code. */
+@Tag("clusters")
 class KeyRotationTest {
 
     private static final NodeName N1 = new NodeName("n1");

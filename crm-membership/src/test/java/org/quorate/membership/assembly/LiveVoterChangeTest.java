@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.AgreedLog.PeerChange;
@@ -37,6 +38,7 @@ import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
 /** Adds, removes and replaces voters, with real logs and heartbeats on loopback. */
+@Tag("clusters")
 class LiveVoterChangeTest {
 
     private static final NodeName N3 = new NodeName("n3");

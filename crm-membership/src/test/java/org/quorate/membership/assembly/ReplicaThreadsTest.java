@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import org.apache.ratis.util.Daemon;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.quorate.membership.Leadership;
@@ -18,6 +19,7 @@ import org.quorate.membership.Leadership;
  * A replica that wins an election while it closes leaves a thread that fails on the closed log. The daemon
  * exits at every failure that reaches it, so it must hear only of those of a replica in use.
  */
+@Tag("clusters")
 class ReplicaThreadsTest {
 
     private final List<String> reachedTheDaemon = new CopyOnWriteArrayList<>();

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.quorate.membership.setup.Security;
 import org.quorate.membership.setup.VoterMarker;
 
 /** The checks of disk and ports at start-up, and their messages. */
+@Tag("clusters")
 class StartTest {
 
     private static final NodeName N1 = new NodeName("n1");

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.quorate.membership.Submission;
 import org.quorate.membership.assembly.TestCluster.Node;
 
 /** Writes fail because folders stand where files are to be made. That needs no root, and also stops root. */
+@Tag("clusters")
 class UnwritableLogTest {
 
     private static final int SEGMENTS_BLOCKED = 50;
