@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@code crm demo} as a user would, and checks that it leaves nothing behind. */
 @Tag("alone")
+@Tag("release")
 class DemoIT {
 
     private static final Duration WHOLE_STORY = Duration.ofSeconds(100);

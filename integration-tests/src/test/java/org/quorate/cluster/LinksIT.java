@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.quorate.status.ClusterStatus;
 
 /** Three nodes with two links. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class LinksIT {
 
     private ClusterUnderTest test;

@@ -11,6 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.quorate.crmsh.lab.LabCommand;
@@ -18,6 +19,7 @@ import org.quorate.crmsh.lab.LabNode;
 
 /** Tests that daemons and the shell refuse bad set-ups and input with a helpful message. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class RefusalIT {
 
     private static final String STACK_TRACE = "\tat ";

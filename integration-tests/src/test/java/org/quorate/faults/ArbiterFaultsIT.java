@@ -1,8 +1,10 @@
 package org.quorate.faults;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 
 /** Two nodes and an arbiter under faults. */
+@Tag("release")
 class ArbiterFaultsIT extends ClusterUnderFaults {
 
     ArbiterFaultsIT() {

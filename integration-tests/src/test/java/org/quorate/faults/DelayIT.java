@@ -26,6 +26,7 @@ import org.quorate.inventory.Listed;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("alone")
+@Tag("release")
 class DelayIT {
 
     private static final int DELAY_MS = 200;

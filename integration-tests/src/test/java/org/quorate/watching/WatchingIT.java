@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.quorate.crmsh.lab.Output;
 
 /** Tests rights, metrics, alerts and a drill on a running cluster. WatchingTrial has the slow ones. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("release")
 class WatchingIT {
 
     /** Holds connections open that send nothing, half a request, or junk. Arguments: address, ports. */
