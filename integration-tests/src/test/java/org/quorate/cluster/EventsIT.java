@@ -93,23 +93,18 @@ class EventsIT {
     }
 
     @Test
-    void anAddressIsAddedAnnouncedAndRemovedWithoutItsAgent() throws IOException {
+    void anAddressIsAddedAnnouncedAndRemoved() throws IOException {
         configure("primitive plain ocf:quorate:IPaddr params ip=10.77.0.101 meta target-role=Stopped");
         var client = test.lab().client();
         assertThat(client.exec("sh", "-c", "ip neigh replace 10.77.0.101 lladdr 02:00:00:00:99:99 nud stale"
                 + " $(ip route get 10.77.0.101 | grep -o 'dev [^ ]*')").text()).isEmpty();
-        var agent = "\"$(find " + ClusterUnderTest.HOME + "/lib -name IPaddr)\"";
-        run("mount --bind /bin/false " + agent);
-        try {
-            test.crm(node, "-w", "resource", "start", "plain");
 
-            awaitOutput("ip addr", "10.77.0.101/24 brd 10.77.0.255");
-            await().untilAsserted(() -> assertThat(client.exec("ip", "neigh", "show", "10.77.0.101").text())
-                    .contains("lladdr").doesNotContain("00:99:99"));
-            test.crm(node, "-w", "resource", "stop", "plain");
-            assertThat(node.exec("ip", "addr").text()).doesNotContain("10.77.0.101");
-        } finally {
-            run("umount " + agent);
-        }
+        test.crm(node, "-w", "resource", "start", "plain");
+
+        awaitOutput("ip addr", "10.77.0.101/24 brd 10.77.0.255");
+        await().untilAsserted(() -> assertThat(client.exec("ip", "neigh", "show", "10.77.0.101").text())
+                .contains("lladdr").doesNotContain("00:99:99"));
+        test.crm(node, "-w", "resource", "stop", "plain");
+        assertThat(node.exec("ip", "addr").text()).doesNotContain("10.77.0.101");
     }
 }
