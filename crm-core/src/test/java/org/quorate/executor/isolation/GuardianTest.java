@@ -76,10 +76,12 @@ class GuardianTest {
         return watch("-");
     }
 
-    private Process watch(String cgroups) throws IOException {
-        var guardian = new ProcessBuilder("setsid", "perl", SCRIPT.toString(),
-                shop.settings.folders().run().toString(),
-                shop.settings.nodeToken(), cgroups).start();
+    private Process watch(String cgroups, String... perlOptions) throws IOException {
+        var command = new ArrayList<>(List.of("setsid", "perl"));
+        command.addAll(List.of(perlOptions));
+        command.addAll(List.of(SCRIPT.toString(), shop.settings.folders().run().toString(),
+                shop.settings.nodeToken(), cgroups));
+        var guardian = new ProcessBuilder(command).start();
         guardians.add(guardian);
         assertThat(guardian.inputReader().readLine()).startsWith("watching ");
         return guardian;
@@ -152,7 +154,7 @@ class GuardianTest {
         write(in(100));
 
         awaitEnd(guardian);
-        assertThat(ExecutorFixture.isAlive(hidden.pid())).isFalse();
+        ExecutorFixture.awaitDeath(hidden.pid());
     }
 
     @Test
@@ -163,6 +165,26 @@ class GuardianTest {
 
         awaitEnd(guardian);
         assertThat(ExecutorFixture.isAlive(service)).isFalse();
+    }
+
+    @Test
+    void obeysOrdersThatTheDaemonGaveBetweenTheGuardiansLookAndItsOwnEnd(@TempDir Path modules)
+            throws Exception {
+        Files.writeString(modules.resolve("Stall.pm"), """
+                INIT {
+                    my ($look, $looks) = (\\&Orders::look, 0);
+                    *Orders::look = sub { my $grown = $look->(); kill 'STOP', $$ if !$looks++; $grown };
+                }
+                1;""");
+        var guardian = watch("-", "-I" + modules, "-MStall");
+        await().until(() -> Files.readString(Path.of("/proc/" + guardian.pid() + "/stat")).contains(") T "));
+
+        write(in(100));
+        daemon.destroyForcibly().waitFor();
+        new ProcessBuilder("kill", "-CONT", Long.toString(guardian.pid())).start().waitFor();
+
+        awaitEnd(guardian);
+        ExecutorFixture.awaitDeath(shop.pidIn("service-web"));
     }
 
     @Test
