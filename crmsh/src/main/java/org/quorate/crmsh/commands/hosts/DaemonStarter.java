@@ -92,7 +92,12 @@ public final class DaemonStarter {
      * action in it. The packages ask the same before they are unpacked, in {@code before-upgrade}.
      */
     public void checkUpgrade() {
-        if (session.api().tryGet("/v1/status", ANSWER_LIMIT) instanceof CallResult.Done(var status)
+        var reply = session.api().tryGet("/v1/status", startLimit);
+        if (reply instanceof CallResult.Broken(var why)) {
+            throw Refusal.because("nothing was restarted, because quorated has not said its version (" + why
+                    + "); its log: " + session.place().log());
+        }
+        if (reply instanceof CallResult.Done(var status)
                 && (status.text("version", "").matches("0\\.[12]\\..*") || !status.flag("graces", true))) {
             throw Refusal.because("nothing was restarted, because this cluster is older than 0.3.0 or has no "
                     + "graces\n  upgrade it with all nodes stopped: 'crm cluster stop' and the new version "

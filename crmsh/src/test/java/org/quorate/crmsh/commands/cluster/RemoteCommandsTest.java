@@ -118,6 +118,14 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void aRestartLeavesADaemonAloneThatDoesNotSayItsVersion() {
+        crm.unanswered.add("/v1/status");
+
+        assertThat(crm.refused("cluster restart")).contains("nothing was restarted", "its version");
+        assertThat(crm.daemon.posted("/v1/cluster/restart")).isEmpty();
+    }
+
+    @Test
     void aRestartLeavesTheDaemonAloneIfTheSettingsAreWrong() throws IOException {
         crm.fake("quorated", "echo \"quorated: line 3: unknown key 'nod'\" >&2; exit 1");
 
