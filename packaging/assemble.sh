@@ -134,7 +134,7 @@ help
 status
 node list
 configure
-primitive trained ocf:quorate:Dummy op monitor interval=10s
+primitive trained ocf:quorate:Dummy params state=$work/trained meta migration-threshold=3 op monitor interval=10s
 primitive taught ocf:quorate:Dummy op monitor interval=10s
 group course trained taught
 verify
@@ -142,6 +142,7 @@ show
 commit
 up
 resource list
+resource status
 resource why trained
 cluster status
 status
