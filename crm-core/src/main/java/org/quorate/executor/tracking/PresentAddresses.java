@@ -6,7 +6,7 @@ import org.quorate.agent.AgentCall;
 import org.quorate.executor.linux.NodeAddress;
 import org.quorate.executor.linux.Rtnetlink;
 
-/** A snapshot of this node's addresses.  */
+/** A snapshot of this node's addresses. */
 public record PresentAddresses(List<NodeAddress> all) {
 
     /** Empty if the kernel cannot be queried. The agents then check for themselves. */

@@ -118,13 +118,11 @@ public final class Pairs {
                 && (beginUnasked(state) || OptionCatalog.isOn(state.configuration(), OPTION));
     }
 
-    /** Whether two data nodes get the rules of a pair without {@link #OPTION}. */
+    /**
+     * Whether two data nodes get the rules of a pair without {@link #OPTION}. They do in a new cluster, where
+     * nothing was ever configured or no daemon was ever restarted.
+     */
     public static boolean beginUnasked(ClusterState state) {
-        return isNew(state);
-    }
-
-    /** Whether nothing was ever configured, or no daemon was ever restarted. */
-    private static boolean isNew(ClusterState state) {
         return state.cib().version() == 0
                 || state.nodes().values().stream().allMatch(node -> node.incarnation().value() == 1);
     }
