@@ -34,7 +34,7 @@ class VerifyScriptTest {
                 [ ! -e "meanwhile-${0##*/}" ] || . "./meanwhile-${0##*/}"
                 END
                 chmod +x crm
-                for name in test maven release package object-stores script-linters java; do
+                for name in test maven release package test-servers script-linters java; do
                     cp crm bin/$name
                 done
                 printf '#!/bin/sh\\necho "earlier/$1"' >bin/build-earlier

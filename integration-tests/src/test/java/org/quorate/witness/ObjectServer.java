@@ -24,7 +24,7 @@ import org.quorate.crmsh.lab.Output;
 import org.quorate.model.text.EnumWords;
 
 /**
- * The two servers that {@code bin/object-stores} installs. Each has the container or bucket {@code witness}.
+ * The object stores of {@code bin/test-servers}. Each has the container or bucket {@code witness}.
  */
 public enum ObjectServer {
 
@@ -33,11 +33,11 @@ public enum ObjectServer {
     public static final String ACCOUNT = "quorate";
     public static final String KEY = Base64.getEncoder()
             .encodeToString("only for these tests".getBytes(StandardCharsets.UTF_8));
-    private static final Path FOLDER = Path.of("../target/object-stores").toAbsolutePath().normalize();
+    private static final Path FOLDER = Path.of("../target/servers").toAbsolutePath().normalize();
 
     public List<String> command(URI server, Path data) {
         assertThat(FOLDER.resolve(EnumWords.word(this) + ".installed"))
-                .as("install it with bin/object-stores").exists();
+                .as("install it with bin/test-servers").exists();
         return switch (this) {
             case AZURITE ->
                 List.of("env", "PATH=" + System.getenv("PATH"), "AZURITE_ACCOUNTS=" + ACCOUNT + ":" + KEY,

@@ -9,22 +9,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code bin/object-stores}, with installers that fail while the file {@code broken} exists. */
-class ObjectStoresScriptTest {
+/** {@code bin/test-servers}, with installers that fail while the file {@code broken} exists. */
+class TestServersScriptTest {
 
-    private static final Path SCRIPT = Path.of("../bin/object-stores").toAbsolutePath().normalize();
+    private static final Path SCRIPT = Path.of("../bin/test-servers").toAbsolutePath().normalize();
     private static final String NEXT_AZURITE = "sed 's/azurite@[0-9.]*/azurite@99.0.0/' bin/now >bin/next; ";
 
     @TempDir
     private Path folder;
 
     @BeforeEach
-    void installBoth() throws IOException {
+    void installAll() throws IOException {
         assertThat(type("""
                 mkdir bin && cp "$0" bin/now
                 printf '#!/bin/sh\\n[ ! -e ../../broken ]\\n' >bin/npm
                 chmod +x bin/npm && cp bin/npm bin/micromamba
-                sh bin/now""")).contains("installing azurite", "installing minio");
+                sh bin/now""")).contains("installing azurite", "installing minio", "installing mysql-9");
     }
 
     private String type(String lines) throws IOException {
