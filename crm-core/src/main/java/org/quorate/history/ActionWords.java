@@ -1,8 +1,11 @@
 package org.quorate.history;
 
+import java.util.Map;
 import org.quorate.model.text.Durations;
 import org.quorate.model.text.EnumWords;
+import org.quorate.model.text.Printable;
 import org.quorate.state.Access;
+import org.quorate.state.Attributes;
 import org.quorate.state.Command;
 import org.quorate.state.work.Work;
 
@@ -35,8 +38,11 @@ public final class ActionWords {
         };
     }
 
-    /** Describes a running action, as in {@code starting on n2}. */
-    public static String ongoing(Work.Run run) {
+    /**
+     * Describes a running action, as in {@code starting on n2}. Its agent may tell more in one of the node's
+     * attributes.
+     */
+    public static String ongoing(Work.Run run, Map<String, String> attributes) {
         return (run.isProbe() ? "probing on " : switch (run.task()) {
             case START -> "starting on ";
             case STOP -> "stopping on ";
@@ -47,7 +53,8 @@ public final class ActionWords {
             case RELOAD -> "reloading on ";
             case MIGRATE_TO -> "migrating from ";
             case MIGRATE_FROM -> "migrating to ";
-        }) + run.node();
+        }) + run.node() + Attributes.value(attributes, "progress-" + run.resource())
+                .map(progress -> ": " + Printable.line(progress)).orElse("");
     }
 
     static String of(Access.Change change) {

@@ -176,7 +176,9 @@ final class ResourceStatusLines {
             if (action.work() instanceof Work.Run run && !run.isRecurring()
                     && !pending.containsKey(run.resource())
                     && action.after().stream().allMatch(snapshot.state().progress()::hasSucceeded)) {
-                pending.put(run.resource(), ActionWords.ongoing(run));
+                var node = snapshot.state().nodes().get(run.node());
+                pending.put(run.resource(),
+                        ActionWords.ongoing(run, node == null ? Map.of() : node.attributes()));
             }
         }
         return pending;
