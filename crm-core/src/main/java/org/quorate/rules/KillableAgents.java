@@ -34,6 +34,8 @@ public final class KillableAgents {
     /** Our other agents keep their state in the kernel, in a cloud or in a file. */
     private static final Set<String> OUR_SERVERS = Set.of("anything", "PostgreSQL", "MariaDB", "Bfd",
             "AzureProbe");
+    /** Its nodes use the same data, which a paused machine would go on writing to. */
+    public static final AgentName ON_SHARED_DATA = AgentName.ocf("quorate", "mysqld");
     private static final Set<String> ANY_PROGRAM = Set.of("anything", "tomcat", "jboss");
 
     /** With this parameter, systemd starts tomcat, so it is not a child of its agent. */
@@ -102,7 +104,7 @@ public final class KillableAgents {
             // A Nagios plugin only monitors; it runs no service.
             return agent.standard().equals("nagios") ? Optional.of(Why.NOTHING) : Optional.empty();
         }
-        return agent.provider().equals("quorate")
+        return agent.provider().equals("quorate") && !agent.equals(ON_SHARED_DATA)
                 ? Optional.of(Why.PROCESS)
                 : Optional.ofNullable(OCF.get(agent.provider() + ":" + agent.type()));
     }

@@ -45,6 +45,7 @@ import org.quorate.model.AgentName;
 import org.quorate.model.ResourceId;
 import org.quorate.model.WitnessAgents;
 import org.quorate.pair.ForcedQuorum;
+import org.quorate.rules.KillableAgents;
 import org.quorate.state.Activity;
 import org.quorate.state.ClusterState;
 import org.quorate.state.Command;
@@ -260,7 +261,7 @@ public final class FakeControl implements ClusterControl {
                 if (name.equals(WitnessAgents.OWN)) {
                     return new Lookup.Found(WitnessSettings.metadata(name));
                 }
-                if (name.equals(LOGIN)) {
+                if (name.equals(LOGIN) || name.equals(KillableAgents.ON_SHARED_DATA)) {
                     return new Lookup.Found(new AgentMetadata(name, "1", "Logs in", "",
                             Stream.of("password", "community", "opts").map(FakeControl::parameter).toList(),
                             List.of()));

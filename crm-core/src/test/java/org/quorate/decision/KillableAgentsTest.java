@@ -22,7 +22,8 @@ class KillableAgentsTest {
     @CsvSource({"ocf:heartbeat:IPaddr2, '', true", "ocf:quorate:anything, '', true",
             "ocf:heartbeat:Squid, '', true", "ocf:heartbeat:Filesystem, '', false",
             "ocf:linbit:drbd, '', false", "systemd:nginx, '', false", "systemd:nginx, kill, true",
-            "ocf:heartbeat:IPaddr2, fence, false", "nagios:check_http, '', true"})
+            "ocf:heartbeat:IPaddr2, fence, false", "nagios:check_http, '', true",
+            "ocf:quorate:mysqld, '', false"})
     void onlyListedAgentsAreKillableUnlessOverridden(String agent, String isolation,
             boolean expected) {
         assertThat(isKillable(agent, Map.of(), isolation)).isEqualTo(expected);

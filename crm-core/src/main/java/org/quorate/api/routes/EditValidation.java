@@ -136,9 +136,10 @@ final class EditValidation {
     /** Finds what the nodes of the last release would misread. */
     private Optional<Problem> unreadable(Configuration after) {
         var old = FeatureLevel.awaited(control.state());
-        return old.isEmpty() || !FeatureLevel.isNewestNeededFor(after)
+        return old.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Problem("configuration", "it has isolation=watchdog, which the version on "
+                : FeatureLevel.misreadByLastRelease(after).map(what -> new Problem("configuration", "it has "
+                        + what + ", which the version on "
                         + String.join(", ", old.stream().map(Object::toString).toList())
                         + " does not know: upgrade that first"));
     }

@@ -62,7 +62,7 @@ public final class PidFiles {
         var files = switch (call.agent().isOcf() ? type : "") {
             case "" -> List.of("/run/" + type + ".pid", "/run/" + type + "/" + type + ".pid");
             case "redis" -> List.of(parameter(call, "rundir") + "/" + parameter(call, "pidfile_name"));
-            case "mysql", "mariadb", "MariaDB" ->
+            case "mysql", "mysqld", "mariadb", "MariaDB" ->
                 List.of(parameter(call, "socket").replaceFirst("\\.\\w+$", ".pid"));
             case "PostgreSQL" -> List.of(call.parameters().getOrDefault("datadir",
                     "/var/lib/postgresql/" + postgresVersion(call) + "/main") + "/postmaster.pid");

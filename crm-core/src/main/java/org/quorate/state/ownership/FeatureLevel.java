@@ -2,9 +2,11 @@ package org.quorate.state.ownership;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.quorate.membership.NodeName;
 import org.quorate.model.Configuration;
 import org.quorate.model.MetaAttributes;
+import org.quorate.rules.KillableAgents;
 import org.quorate.state.ClusterState;
 import org.quorate.state.RuleChange;
 
@@ -48,9 +50,17 @@ public final class FeatureLevel {
         return !isNewest(state) && !state.nodes().isEmpty() && awaited(state).isEmpty();
     }
 
-    /** The last release ignores {@code isolation=watchdog}, and may take such a resource for killable. */
-    public static boolean isNewestNeededFor(Configuration configuration) {
-        return configuration.primitives().stream().anyMatch(one -> MetaAttributes
-                .unconditional(configuration, one.id(), "isolation").filter("watchdog"::equals).isPresent());
+    /** Names something in the configuration that the last release may wrongly take for killable. */
+    public static Optional<String> misreadByLastRelease(Configuration configuration) {
+        for (var one : configuration.primitives()) {
+            if (one.agent().equals(KillableAgents.ON_SHARED_DATA)) {
+                return Optional.of(one.agent().toString());
+            }
+            if (MetaAttributes.unconditional(configuration, one.id(), "isolation").filter("watchdog"::equals)
+                    .isPresent()) {
+                return Optional.of("isolation=watchdog");
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -168,6 +168,8 @@ class EditCallsTest extends RoutesFixture {
         var reply = post("/v1/edit", MAKE_DISK.replace("fence", "watchdog") + ", \"force\": true}");
 
         assertThat(problems(reply)).singleElement().asString().contains("n3", "upgrade");
+        assertThat(problems(post("/v1/edit", PUT_WEB.replace("Dummy", "mysqld"))))
+                .anySatisfy(problem -> assertThat(problem).contains("ocf:quorate:mysqld", "n3", "upgrade"));
     }
 
     @Test
