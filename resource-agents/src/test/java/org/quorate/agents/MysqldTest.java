@@ -81,7 +81,8 @@ class MysqldTest {
     void runsMysql(String server) throws IOException {
         // The server's user may not be allowed into the checkout.
         type("mkdir server && mount --bind '" + Namespace.MODULE + "/../target/servers/" + server + "' server"
-                + " && server/bin/mysqld --no-defaults --initialize-insecure --user=mysql --datadir=$PWD/data");
+                + " && server/bin/mysqld --no-defaults --initialize-insecure --user=mysql"
+                + " --datadir=$PWD/data");
         parameters.add("binary=" + folder + "/server/bin/mysqld");
         goesThroughItsLife();
     }
