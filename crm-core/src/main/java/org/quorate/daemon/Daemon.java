@@ -19,6 +19,7 @@ import org.quorate.api.ApiServer;
 import org.quorate.api.control.DetectionAdvice;
 import org.quorate.api.control.Punctuality;
 import org.quorate.daemon.alerts.Alerts;
+import org.quorate.daemon.connections.ConnectionKeeper;
 import org.quorate.daemon.journal.HistoryStore;
 import org.quorate.daemon.keys.ClusterVault;
 import org.quorate.daemon.logging.Narrator;
@@ -106,6 +107,7 @@ final class Daemon implements AutoCloseable {
     private final WitnessKeeper witness;
     private final NoticeKeeper notices;
     private final PlugKeeper plugs;
+    private final ConnectionKeeper connections;
     private final Control control;
     private final ApiServer api;
     private final Ports ports;
@@ -173,8 +175,7 @@ final class Daemon implements AutoCloseable {
         witness = witnessKeeper(self, stores, joins);
         notices = new NoticeKeeper(settings.node(), replicated, membership);
         voterKeeper = new VoterKeeper(replicated, membership, () -> keys.held().isRestricted());
-        attributes = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
-        executor.tell(attributes);
+        attributes = attributeKeeper();
         var inbox = new AtomicReference<Inbox>(_ -> {});
         Inbox toLoop = event -> inbox.get().accept(event);
         effects = new Effects(settings.node(), replicated,
@@ -183,6 +184,7 @@ final class Daemon implements AutoCloseable {
                         toLoop, witness::fence));
         sink.set(effects);
         plugs = new PlugKeeper(settings.node(), !keys.isSecure(), replicated, membership, effects);
+        connections = connectionKeeper();
         loop = new Loop(LocalState.initial(self), replicated, effects, membership.clock());
         dc = dcLoop(() -> keys.held().keyring().restricted());
         followGuardian(toLoop);
@@ -235,6 +237,17 @@ final class Daemon implements AutoCloseable {
         return keeper;
     }
 
+    private AttributeKeeper attributeKeeper() {
+        var keeper = new AttributeKeeper(settings.node(), replicated::current, membership.log()::submit);
+        executor.tell(keeper);
+        return keeper;
+    }
+
+    private ConnectionKeeper connectionKeeper() {
+        return new ConnectionKeeper(settings.node(), settings.folders().run(), replicated::current,
+                membership::give);
+    }
+
     private Endings endings(Inbox toLoop) throws IOException {
         var endings = new Endings(executor, guardian::orders, replicated::current, toLoop);
         executor.relyOn(watchdog, endings::need);
@@ -265,6 +278,7 @@ final class Daemon implements AutoCloseable {
         dc.start();
         pair.start();
         plugs.start();
+        connections.start();
         settings.machine().notices().ifPresent(notices::start);
         control.keys().start();
         control.touchKeeper().start();
@@ -290,7 +304,8 @@ final class Daemon implements AutoCloseable {
      */
     static Daemon start(DaemonSettings settings, GuardianStart guardians) throws IOException, LogStartFailed {
         var daemon = new Daemon(settings, guardians);
-        daemon.membership.handleRemoteCommandsWith(new RemoteCommandRunner(settings.folders()));
+        daemon.membership.handleRemoteCommandsWith(
+                new RemoteCommandRunner(settings.folders(), daemon.connections::store));
         LOG.info("quorated runs node={} cluster={} socket={}", settings.node(), settings.cluster(),
                 settings.folders().socket());
         return daemon;
@@ -402,6 +417,7 @@ final class Daemon implements AutoCloseable {
         control.keys().close();
         notices.close();
         plugs.close();
+        connections.close();
         witness.close();
         pair.close();
         voterKeeper.close();
@@ -446,6 +462,7 @@ final class Daemon implements AutoCloseable {
             pair.update();
             witness.update();
             plugs.update();
+            connections.update();
             attributes.update();
             detection.update(Owners.timings(newest.configuration()));
             var members = MembershipFacts.members(newest);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.quorate.codec.ClusterReplies.RemoteOutput;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
@@ -36,10 +37,13 @@ final class RemoteCommandRunner implements RemoteCommandHandler {
     private static final long LIMIT_HOURS = 2;
 
     private final DaemonSettings.Folders folders;
+    private final Consumer<JsonAt> connections;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
-    RemoteCommandRunner(DaemonSettings.Folders folders) {
+    /** @param connections takes the lists of connections, which come the same way */
+    RemoteCommandRunner(DaemonSettings.Folders folders, Consumer<JsonAt> connections) {
         this.folders = folders;
+        this.connections = connections;
     }
 
     /** An empty remote command only asks whether this node takes any. */
@@ -48,7 +52,12 @@ final class RemoteCommandRunner implements RemoteCommandHandler {
         if (request.length == 0) {
             return CompletableFuture.completedFuture(request);
         }
-        var words = JsonAt.root(Json.read(request)).list("words", JsonAt::text);
+        var asked = JsonAt.root(Json.read(request));
+        if (asked.has("resource")) {
+            connections.accept(asked);
+            return CompletableFuture.completedFuture(new byte[0]);
+        }
+        var words = asked.list("words", JsonAt::text);
         if (!COMMANDS.contains(words.stream().limit(2).toList())) {
             return CompletableFuture
                     .completedFuture(reply(2, "", "that command is not run for another node"));
