@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.quorate.codec.JsonAt;
 import org.quorate.crmsh.client.ApiClient;
 import org.quorate.crmsh.client.CallResult;
 import org.quorate.crmsh.client.DaemonPlace;
@@ -97,12 +99,21 @@ public final class DaemonStarter {
             throw Refusal.because("nothing was restarted, because quorated has not said its version (" + why
                     + "); its log: " + session.place().log());
         }
-        if (reply instanceof CallResult.Done(var status)
-                && (status.text("version", "").matches("0\\.[12]\\..*") || !status.flag("graces", true))) {
+        if (reply instanceof CallResult.Done(var status) && isTooOld(status)) {
             throw Refusal.because("nothing was restarted, because this cluster is older than 0.3.0 or has no "
                     + "graces\n  upgrade it with all nodes stopped: 'crm cluster stop' and the new version "
                     + "on each node, then 'crm cluster start' on each");
         }
+    }
+
+    /**
+     * No daemon after 0.3.0 has the field {@code graces}. Such a one may list an old node, but then the
+     * upgrade has begun already.
+     */
+    private static boolean isTooOld(JsonAt status) {
+        Predicate<JsonAt> isOld = daemon -> daemon.text("version", "").matches("0\\.[12]\\..*");
+        return isOld.test(status) || (status.has("graces") && (!status.flag("graces", true)
+                || status.list("nodes", node -> node).stream().anyMatch(isOld)));
     }
 
     public boolean hasQuorum() {

@@ -118,6 +118,14 @@ class RemoteCommandsTest {
     }
 
     @Test
+    void aRestartLeavesTheLastReleaseAloneBesideAnOlderNode() {
+        crm.status = crm.status.replace("\"v\":1", "\"v\":1,\"version\":\"0.3.0\",\"graces\":true")
+                .replace("\"kind\":\"arbiter\"", "\"version\":\"0.2.0\"");
+
+        assertThat(crm.refused("cluster restart")).contains("nothing was restarted", "all nodes stopped");
+    }
+
+    @Test
     void aRestartLeavesADaemonAloneThatDoesNotSayItsVersion() {
         crm.unanswered.add("/v1/status");
 
