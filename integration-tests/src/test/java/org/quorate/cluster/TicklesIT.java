@@ -32,6 +32,8 @@ class TicklesIT {
                     "ip=10.77.0.100", "tickle=true");
             test.crm(test.node("n1"), "configure", "primitive", "six", "ocf:quorate:IPaddr",
                     "ip=fd00:77::100", "nic=eth0", "cidr_netmask=64", "tickle=true");
+            // The configuration may name a node that has never joined.
+            test.crm(test.node("n1"), "configure", "node", "n9");
             test.crm(test.node("n1"), "configure", "group", "both", "four", "six");
             test.awaitSettled();
             var first = test.active("six");

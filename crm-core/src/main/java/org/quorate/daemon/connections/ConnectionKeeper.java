@@ -10,7 +10,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +52,7 @@ public final class ConnectionKeeper implements AutoCloseable {
     private Map<Destination, Sent> sent = Map.of();
     private Configuration configuration = Configuration.EMPTY;
     private Map<ResourceId, InetAddress> tickled = Map.of();
+    private boolean hasWarned;
     private volatile boolean isClosed;
 
     private record Destination(NodeName node, Incarnation incarnation, ResourceId resource) {}
@@ -101,14 +101,20 @@ public final class ConnectionKeeper implements AutoCloseable {
 
     /** Returns the time until the next step is due. A daemon of the last release would not know a list. */
     private Duration step() {
-        var state = states.get();
-        var held = FeatureLevel.isNewest(state) ? held(state) : Map.<ResourceId, InetAddress>of();
         try {
+            var state = states.get();
+            var held = FeatureLevel.isNewest(state) ? held(state) : Map.<ResourceId, InetAddress>of();
             send(state, lists.update(held), held);
-        } catch (IOException e) {
-            LOG.debug("the connections cannot be read: {}", e.getMessage());
+            hasWarned = false;
+            return held.isEmpty() ? LONGEST_SLEEP : ConnectionLists.INTERVAL;
+        } catch (IOException | RuntimeException e) {
+            // No list is worth the end of the daemon, which would take healthy services down.
+            if (!hasWarned) {
+                LOG.warn("the other nodes are not told this node's connections", e);
+            }
+            hasWarned = true;
+            return ConnectionLists.INTERVAL;
         }
-        return held.isEmpty() ? LONGEST_SLEEP : ConnectionLists.INTERVAL;
     }
 
     private Map<ResourceId, InetAddress> held(ClusterState state) {
@@ -140,9 +146,10 @@ public final class ConnectionKeeper implements AutoCloseable {
     private void send(ClusterState state, Map<ResourceId, List<String>> newest,
             Map<ResourceId, InetAddress> held) {
         var current = new HashMap<Destination, Sent>();
-        var peers = state.resourceNodes().stream().filter(node -> !node.equals(self))
-                .filter(node -> Objects.requireNonNull(state.nodes().get(node)).isMember())
-                .toList();
+        var peers = state.resourceNodes().stream().filter(node -> {
+            var status = state.nodes().get(node);
+            return status != null && status.isMember() && !node.equals(self);
+        }).toList();
         newest.forEach((id, lines) -> peers.forEach(node -> {
             var destination = new Destination(node, state.incarnation(node), id);
             var last = sent.get(destination);
