@@ -11,13 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.quorate.codec.Json;
 import org.quorate.codec.JsonAt;
-import org.quorate.daemon.process.Crash;
+import org.quorate.daemon.process.StepThread;
 import org.quorate.executor.folders.GuardianNotes;
 import org.quorate.membership.Incarnation;
 import org.quorate.membership.NodeName;
@@ -37,9 +36,6 @@ import org.slf4j.LoggerFactory;
 public final class ConnectionKeeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionKeeper.class);
-    /** The least time between two steps, so that a busy log costs little. */
-    private static final Duration REST = Duration.ofMillis(20);
-    private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(5);
 
     private final NodeName self;
@@ -48,12 +44,11 @@ public final class ConnectionKeeper implements AutoCloseable {
     private final BiFunction<NodeName, byte[], CompletableFuture<byte[]>> sender;
     private final ConnectionLists lists = new ConnectionLists(new TcpTables(Path.of("/proc/net")),
             System::nanoTime);
-    private final Semaphore news = new Semaphore(0);
+    private final StepThread thread = new StepThread();
     private Map<Destination, Sent> sent = Map.of();
     private Configuration configuration = Configuration.EMPTY;
     private Map<ResourceId, InetAddress> tickled = Map.of();
     private boolean hasWarned;
-    private volatile boolean isClosed;
 
     private record Destination(NodeName node, Incarnation incarnation, ResourceId resource) {}
 
@@ -80,40 +75,29 @@ public final class ConnectionKeeper implements AutoCloseable {
     }
 
     public void start() {
-        Thread.ofVirtual().name("connections").uncaughtExceptionHandler(Crash::end).start(() -> {
-            try {
-                while (!isClosed) {
-                    var sleep = step();
-                    Thread.sleep(REST);
-                    var _ = news.tryAcquire(sleep.toNanos(), TimeUnit.NANOSECONDS);
-                    news.drainPermits();
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        thread.start("connections", this::step);
     }
 
     /** Call when the state has changed. */
     public void update() {
-        news.release();
+        thread.wake();
     }
 
-    /** Returns the time until the next step is due. A daemon of the last release would not know a list. */
-    private Duration step() {
+    /** Returns the nanoseconds until the next step. A daemon of the last release would not know a list. */
+    private long step() {
         try {
             var state = states.get();
             var held = FeatureLevel.isNewest(state) ? held(state) : Map.<ResourceId, InetAddress>of();
             send(state, lists.update(held), held);
             hasWarned = false;
-            return held.isEmpty() ? LONGEST_SLEEP : ConnectionLists.INTERVAL;
+            return held.isEmpty() ? Long.MAX_VALUE : ConnectionLists.INTERVAL.toNanos();
         } catch (IOException | RuntimeException e) {
             // No list is worth the end of the daemon, which would take healthy services down.
             if (!hasWarned) {
                 LOG.warn("the other nodes are not told this node's connections", e);
             }
             hasWarned = true;
-            return ConnectionLists.INTERVAL;
+            return ConnectionLists.INTERVAL.toNanos();
         }
     }
 
@@ -189,7 +173,6 @@ public final class ConnectionKeeper implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
-        news.release();
+        thread.close();
     }
 }

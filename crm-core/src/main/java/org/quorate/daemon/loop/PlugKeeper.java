@@ -5,10 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.quorate.codec.CommandCodec;
-import org.quorate.daemon.process.Crash;
+import org.quorate.daemon.process.StepThread;
 import org.quorate.daemon.replica.ReplicatedState;
 import org.quorate.decision.fencing.PlugChecks;
 import org.quorate.membership.Membership;
@@ -20,9 +18,6 @@ public final class PlugKeeper implements AutoCloseable {
 
     /** The device is asked again if a report does not reach the log. */
     private static final Duration SUBMIT_LIMIT = Duration.ofSeconds(2);
-    /** The least time between two steps, so that a busy log costs little. */
-    private static final Duration REST = Duration.ofMillis(20);
-    private static final Duration LONGEST_SLEEP = Duration.ofHours(1);
 
     private final NodeName self;
     private final boolean isInsecure;
@@ -30,9 +25,8 @@ public final class PlugKeeper implements AutoCloseable {
     private final Membership membership;
     private final Effects effects;
     private final Queue<PlugChecks.Answer> answers = new ConcurrentLinkedQueue<>();
-    private final Semaphore news = new Semaphore(0);
+    private final StepThread thread = new StepThread();
     private PlugChecks checks = PlugChecks.NONE;
-    private volatile boolean isClosed;
 
     public PlugKeeper(NodeName self, boolean isInsecure, ReplicatedState replicated, Membership membership,
             Effects effects) {
@@ -44,23 +38,12 @@ public final class PlugKeeper implements AutoCloseable {
     }
 
     public void start() {
-        Thread.ofVirtual().name("plugs").uncaughtExceptionHandler(Crash::end).start(() -> {
-            try {
-                while (!isClosed) {
-                    long sleep = step();
-                    Thread.sleep(REST);
-                    var _ = news.tryAcquire(sleep, TimeUnit.NANOSECONDS);
-                    news.drainPermits();
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        thread.start("plugs", this::step);
     }
 
     /** Call when the state has changed. */
     public void update() {
-        news.release();
+        thread.wake();
     }
 
     /** Returns the nanoseconds until the next step is due. */
@@ -76,19 +59,18 @@ public final class PlugKeeper implements AutoCloseable {
         for (var ask : step.asks()) {
             effects.fence(ask.order(), outcome -> {
                 answers.add(new PlugChecks.Answer(ask.question(), outcome));
-                news.release();
+                thread.wake();
             });
         }
         for (var report : step.reports()) {
             var _ = membership.log().submit(CommandCodec.encode(new Command.PlugSeen(report, Instant.now())),
                     SUBMIT_LIMIT);
         }
-        return Math.min(LONGEST_SLEEP.toNanos(), step.nextAt().orElse(Long.MAX_VALUE) - now);
+        return step.nextAt().orElse(Long.MAX_VALUE) - now;
     }
 
     @Override
     public void close() {
-        isClosed = true;
-        news.release();
+        thread.close();
     }
 }
